@@ -4,45 +4,39 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.oracle.Theory;
 
 /**
- * The bounds that the checkers hold a run to.
+ * The limits that the checkers enforce. A calm round is one without writes or faults.
  *
- * @param agreementRounds calm rounds after which all live agents must hold the same root
- * @param deathRounds calm rounds after which all live agents must believe a dead one dead
- * @param refutationRounds calm rounds for which a live agent may count as dead
- * @param datagramsPerRound datagrams that one agent may send in one round
- * @param settings the agents' own bounds
+ * @param agreementRounds calm rounds after which all live agents must have the same root
+ * @param deathRounds calm rounds after which all live agents must have detected a crash
+ * @param refutationRounds calm rounds for which a live agent may be marked dead
+ * @param datagramsPerRound the maximum that one agent may send in a round
+ * @param settings the agents' own limits
  */
 public record Bounds(
         int agreementRounds, int deathRounds, int refutationRounds, int datagramsPerRound, Settings settings) {
-    /**
-     * An agent looks for the dead and the lost once in a heal interval. After so many intervals it must have noticed
-     * that a partition has healed.
-     */
-    private static final int HEALS = 6;
+    /** Heal intervals within which an agent must notice a healed partition. It contacts dead members once in each. */
+    private static final int HEAL_INTERVALS = 6;
 
-    /**
-     * Returns bounds with so many times as long until all agree. An update that is longer than a datagram takes several
-     * for each hop.
-     */
+    /** Multiplies the convergence bound. An update larger than a datagram needs several datagrams for each hop. */
     public Bounds withSlowness(int times) {
         return new Bounds(times * agreementRounds, deathRounds, refutationRounds, datagramsPerRound, settings);
     }
 
     /**
-     * Returns the bounds that theory and the settings imply for a swarm of that size and loss.
+     * Derives the bounds from gossip theory and the settings, for a swarm of the given size and loss rate.
      *
-     * @param faults whether any fault happens
-     * @param doubted whether agents at some time miss so many answers that they doubt themselves
+     * @param faults whether the run injects any fault
+     * @param degraded whether agents may miss enough acknowledgements to degrade their local health
      */
-    public static Bounds of(Settings settings, int agents, double loss, boolean faults, boolean doubted) {
+    public static Bounds of(Settings settings, int agents, double loss, boolean faults, boolean degraded) {
         long interval = settings.gossip().intervalNanos();
         int fanout = settings.gossip().fanout() > 0 ? settings.gossip().fanout() : 3;
         int spread = Theory.roundsMax(agents, fanout, loss);
-        int heal = (int) (HEALS * settings.membership().healIntervalNanos() / interval);
+        int heal = (int) (HEAL_INTERVALS * settings.membership().healIntervalNanos() / interval);
         int agreement = spread + (faults ? heal : 0);
         double decades = Math.max(1, Math.log10(Math.max(10, agents)));
         double suspicion = settings.membership().suspicionFactorMax() * decades;
-        int slowness = doubted
+        int slowness = degraded
                 ? 1 + settings.membership().awarenessMax()
                 : 1; // an agent that misses acknowledgements probes less often
         double probes = slowness * (decades + 3) + suspicion;

@@ -2,14 +2,14 @@ package io.murmur.sim.check;
 
 import java.util.List;
 
-/** Watches one invariant through a run. */
+/** Checks one invariant throughout a run. */
 public interface Checker {
     /** Returns the invariant's name. */
     String invariant();
 
-    /** Looks at the swarm after a round. */
-    void look(ObservedSwarm view);
+    /** Checks the swarm after a round. */
+    void check(ObservedSwarm view);
 
-    /** Returns the violations that were found so far. */
+    /** Returns the violations found so far. */
     List<Violation> violations();
 }

@@ -10,32 +10,32 @@ public final class Checkers {
     private final List<Checker> cheap;
 
     /**
-     * Makes the checkers of a run.
+     * Creates the standard checkers.
      *
-     * @param cheap more checkers, which can look at a swarm of any size after every round
+     * @param cheap additional checkers that are cheap enough to run every round at any swarm size
      */
     public Checkers(Bounds bounds, List<Checker> cheap) {
         this.cheap = List.copyOf(cheap);
         GossipSettings gossip = bounds.settings().gossip();
         all = List.of(
-                new VersionsNeverGoBack(gossip.intervalNanos(), gossip.driftNanosMax()),
-                new OnlyTheDeletedVanishes(),
-                new StatesHashToTheirRoots(),
-                new EqualRootsMeanEqualStates(),
-                new AllAgreeWhenCalm(bounds.agreementRounds()),
-                new TheDeadAndOnlyTheDead(bounds.deathRounds(), bounds.refutationRounds()),
-                new BoundsHold(bounds),
-                new NobodyLeadsBesideAnother());
+                new MonotonicVersionChecker(gossip.intervalNanos(), gossip.driftNanosMax()),
+                new DurabilityChecker(),
+                new IntegrityChecker(),
+                new StateEqualityChecker(),
+                new ConvergenceChecker(bounds.agreementRounds()),
+                new FailureDetectionChecker(bounds.deathRounds(), bounds.refutationRounds()),
+                new BoundsChecker(bounds),
+                new SingleLeaderChecker());
     }
 
-    /** Lets the cheap checkers look at the swarm. They can do so after every round, however large it is. */
-    public void glance(ObservedSwarm view) {
-        cheap.forEach(checker -> checker.look(view));
+    /** Runs the cheap checkers. */
+    public void checkCheap(ObservedSwarm view) {
+        cheap.forEach(checker -> checker.check(view));
     }
 
-    /** Lets all other checkers look. */
-    public void look(ObservedSwarm view) {
-        all.forEach(checker -> checker.look(view));
+    /** Runs the standard checkers. */
+    public void check(ObservedSwarm view) {
+        all.forEach(checker -> checker.check(view));
     }
 
     public List<Violation> violations() {

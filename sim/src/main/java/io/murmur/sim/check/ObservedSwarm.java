@@ -7,47 +7,47 @@ import io.murmur.protocol.state.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A swarm as a checker sees it, after a round. */
+/** A checker's read-only view of a swarm after a round. */
 public interface ObservedSwarm {
-    /** Returns the number of rounds that have passed. */
+    /** Returns the number of elapsed rounds. */
     long round();
 
-    /** Returns the rounds since the last disturbance: a write, a crash, a join, a departure, or a lost datagram. */
+    /** Returns the rounds since the last disturbance: a write, crash, join, leave or network fault. */
     long calmRounds();
 
-    /** Returns how many agents there can ever be. They are numbered from 0. */
-    int places();
+    /** Returns the maximum number of agents. Their indices start at 0. */
+    int capacity();
 
-    /** Returns whether an agent runs. The number -1 stands for no agent. */
+    /** Returns whether an agent is running. Returns false for index -1. */
     boolean running(int agent);
 
     /**
-     * Returns an object that stands for an agent's present or last life. It changes with each restart, and is null
-     * before the first life.
+     * Returns an object that identifies an agent's current or last process. It changes on every restart, and is null if
+     * the agent has never started.
      */
     @Nullable
-    Object life(int agent);
+    Object process(int agent);
 
-    /** Returns what an agent holds, or null before its first life. */
+    /** Returns an agent's state, or null if it has never started. */
     @Nullable
     State state(int agent);
 
-    /** Returns what an agent believes of the others, or null before its first life. */
+    /** Returns an agent's roster, or null if it has never started. */
     @Nullable
     Roster roster(int agent);
 
-    /** Returns the number of the agent that a member is, or -1 if the member is made up. */
+    /** Returns a member's agent index, or -1 if the member is forged. */
     int indexOf(Member member);
 
     /** Returns how many datagrams an agent has sent so far. */
     int sent(int agent);
 
-    /** Returns how many of these datagrams carried entries. */
+    /** Returns how many datagrams with entries an agent has sent so far. */
     int payloads(int agent);
 
-    /** Returns the groups and units that an agent may act as leader of at this moment. */
+    /** Returns the groups and units for which an agent may currently act as leader. */
     List<Long> led(int agent);
 
-    /** Returns whether an entry is sealed by the owner that it names. */
+    /** Returns whether an entry carries a valid seal of its owner. */
     boolean genuine(Entry entry);
 }

@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated swarm as checkers see it.
+ * Exposes a simulated swarm to the checkers.
  *
- * @param disturbed returns the round of the last disturbance
+ * @param disturbed supplies the round of the last disturbance
  */
 public record SwarmView(Swarm swarm, LongSupplier disturbed) implements ObservedSwarm {
     @Override
@@ -29,7 +29,7 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     }
 
     @Override
-    public int places() {
+    public int capacity() {
         return swarm.places();
     }
 
@@ -39,7 +39,7 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     }
 
     @Override
-    public @Nullable Object life(int agent) {
+    public @Nullable Object process(int agent) {
         return swarm.agent(agent);
     }
 

@@ -1,11 +1,11 @@
 package io.murmur.sim.check;
 
 /**
- * An invariant that did not hold.
+ * A violation of an invariant or expectation.
  *
  * @param invariant its name
- * @param round the round in which it was seen
- * @param what what was seen, with the agents and keys concerned
+ * @param round the round in which it was detected
+ * @param what a description that names the agents and keys involved
  */
 public record Violation(String invariant, long round, String what) {
     @Override

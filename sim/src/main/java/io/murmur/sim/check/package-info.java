@@ -1,7 +1,7 @@
 /**
- * The invariants, with one checker each. A checker looks at the swarm from outside, through an
- * {@link io.murmur.sim.check.ObservedSwarm}, after every round and at the end. It does not know how the kernel works. A
- * test shows it a false view to see that it reports a violation.
+ * One checker for each invariant. A checker examines the swarm through an {@link io.murmur.sim.check.ObservedSwarm}
+ * after every round and at the end, and knows nothing of the kernel's internals. Tests give each checker a faulty view
+ * to show that it reports the violation.
  */
 @NullMarked
 package io.murmur.sim.check;

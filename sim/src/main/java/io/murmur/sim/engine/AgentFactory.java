@@ -24,36 +24,36 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the agents of a swarm: those that run from the start, those that join, and those that start again. */
+/** Creates a swarm's agents: the initial ones, those that join and those that restart. */
 final class AgentFactory {
-    private static final String PROGRAM = "io.murmur.";
+    private static final String PACKAGE_PREFIX = "io.murmur.";
 
     private final Plan plan;
     private final Population population;
-    private final Seals seals;
+    private final IdealSigner seals;
     private final State empty;
-    private final ValueInterner interner = new SharedKnowledge();
-    /** What was kept of agents that started again, by index. */
-    private final Map<Integer, Memory> memories = new HashMap<>();
+    private final ValueInterner interner = new WeakInterner();
+    /** The election stores of restarted agents, by agent index. */
+    private final Map<Integer, InMemoryElectionStore> restartedStores = new HashMap<>();
 
     private final Disks disks = new Disks();
-    /** For the agents of each shard that never started again. */
+    /** The election store of agents that have never restarted, by shard. */
     private final Map<Integer, ElectionStore> stores = new HashMap<>();
 
-    AgentFactory(Plan plan, Population population, Seals seals) {
+    AgentFactory(Plan plan, Population population, IdealSigner seals) {
         this.plan = plan;
         this.population = population;
         this.seals = seals;
         this.empty = State.empty(plan.settings().limits());
     }
 
-    /** Gives each shard the tools that its agents share. */
+    /** Gives each shard the toolkit and signer that its agents share. */
     void equip(Shard[] shards) {
-        SharedEntries.Memory entries = new SharedEntries.Memory();
-        SharedTransitions transitions = new SharedTransitions(plan.places());
-        SharedMembers members = new SharedMembers(plan.places());
+        SharedEntries.GlobalCache entries = new SharedEntries.GlobalCache();
+        SharedTransitions transitions = new SharedTransitions(plan.capacity());
+        SharedMembers members = new SharedMembers(plan.capacity());
         for (Shard shard : shards) {
-            stores.put(shard.index(), disks.over(ElectionStore.FORGETFUL, shard));
+            stores.put(shard.index(), disks.wrap(ElectionStore.FORGETFUL, shard));
             Hasher hasher = new Hasher();
             SharedEntries decoder =
                     new SharedEntries(entries, hasher, plan.settings().limits());
@@ -62,8 +62,8 @@ final class AgentFactory {
         }
     }
 
-    /** Names what the agents of this swarm share with those of another one with the same plan. */
-    void know(Shard[] shards, ObjectGraph graph) {
+    /** Registers the objects that a checkpoint omits, because a swarm with the same plan creates its own. */
+    void registerExternals(Shard[] shards, ObjectGraph graph) {
         List<Object> shared = new ArrayList<>(
                 List.of(plan, plan.conditions(), population, seals, interner, disks, this, ElectionStore.FORGETFUL));
         components(plan.settings(), shared);
@@ -72,12 +72,12 @@ final class AgentFactory {
             shared.addAll(List.of(shard, shard.signer(), store(shard)));
             components(shard.tools(), shared);
         }
-        shared.forEach(graph::know);
+        shared.forEach(graph::registerExternal);
     }
 
-    /** Adds a record, and its components that are objects of this program. */
+    /** Adds an object of a Murmur class and, if it is a record, its components, recursively. */
     private static void components(@Nullable Object value, List<Object> to) {
-        if (value == null || !value.getClass().getName().startsWith(PROGRAM)) {
+        if (value == null || !value.getClass().getName().startsWith(PACKAGE_PREFIX)) {
             return;
         }
         to.add(value);
@@ -86,25 +86,25 @@ final class AgentFactory {
                 try {
                     components(component.getAccessor().invoke(value), to);
                 } catch (ReflectiveOperationException e) {
-                    throw new IllegalStateException("cannot look into " + component, e);
+                    throw new IllegalStateException("cannot read " + component, e);
                 }
             }
         }
     }
 
-    /** What hosts have kept of agents that started again, and the disks that are full. */
-    record Kept(Map<Integer, Memory> memories, Disks.Content disks) {}
+    /** The checkpointed state: the election stores of restarted agents, and the full disks. */
+    record Snapshot(Map<Integer, InMemoryElectionStore> restartedStores, Disks.Content disks) {}
 
-    Kept kept() {
-        return new Kept(memories, disks.content());
+    Snapshot snapshot() {
+        return new Snapshot(restartedStores, disks.content());
     }
 
-    void take(Kept kept) {
-        memories.putAll(kept.memories);
-        disks.take(kept.disks);
+    void restore(Snapshot kept) {
+        restartedStores.putAll(kept.restartedStores);
+        disks.restore(kept.disks);
     }
 
-    /** Returns the tree that the first agents are in, or null if they are a flat swarm. */
+    /** Returns the initial tree, or null for a flat swarm. */
     @Nullable
     FormedTree formedTree() {
         HierarchySettings hierarchy = plan.hierarchy();
@@ -113,12 +113,12 @@ final class AgentFactory {
                 : new FormedTree(population, hierarchy, interner, GroupLayout.of(plan.agents()));
     }
 
-    /** Returns where the hosts of a shard's first agents keep their elections. */
+    /** Returns the election store of a shard's initial agents. */
     ElectionStore store(Shard shard) {
         return Objects.requireNonNull(stores.get(shard.index()));
     }
 
-    /** Fills or frees the disk of an agent. */
+    /** Fills or frees an agent's disk. */
     void disk(int index, Agent agent, boolean full, boolean running) {
         if (full) {
             disks.fill(index, agent);
@@ -127,16 +127,16 @@ final class AgentFactory {
         }
     }
 
-    /** Makes an agent that runs from the start, and knows its place. */
+    /** Creates an initial agent, which already knows its peers. */
     Agent first(Shard shard, int index, Roster roster, Extension.Factory extension) {
         return agent(shard, index, 0, Version.NEVER, roster, empty, extension);
     }
 
     /**
-     * Makes an agent that joins or starts again.
+     * Creates an agent that joins or restarts.
      *
-     * @param before its last life, or null if it never ran
-     * @param kept whether its host has kept its entries, its group and its elections
+     * @param before the agent before the restart, or null if it never ran
+     * @param kept whether its entries, group and election state survive
      */
     Agent next(Shard shard, int index, @Nullable Agent before, boolean kept) {
         long incarnation = 0;
@@ -149,7 +149,7 @@ final class AgentFactory {
             lastVersion = saved.lastVersion();
             if (kept) {
                 state = saved.state();
-                store = disks.over(store(index, before, saved), shard);
+                store = disks.wrap(store(index, before, saved), shard);
             }
         }
         Roster alone = Roster.of(List.of(population.member(index, incarnation)));
@@ -167,22 +167,22 @@ final class AgentFactory {
         Identity identity = new Identity(
                 population.member(index, incarnation),
                 shard.signer(),
-                population.dice(index, incarnation),
+                population.randomSeed(index, incarnation),
                 lastVersion);
         return new Agent(identity, plan.settings(), shard, shard.tools(), roster, state, empty, extension);
     }
 
-    /** Returns what an agent's host has kept of its groups and elections. */
+    /** Returns a store with an agent's persisted group and election state. */
     private ElectionStore store(int index, Agent before, Disks.Saved saved) {
         if (!(before.extension() instanceof Hierarchy)) {
             return ElectionStore.FORGETFUL;
         }
-        Memory memory = memories.computeIfAbsent(index, first -> new Memory());
-        memory.take(saved);
+        InMemoryElectionStore memory = restartedStores.computeIfAbsent(index, first -> new InMemoryElectionStore());
+        memory.restore(saved);
         return memory;
     }
 
-    /** Returns the hierarchy of an agent that knows nothing of the tree yet. */
+    /** Returns the extension for an agent that does not know the tree yet. */
     private Extension.Factory newcomer(ElectionStore store) {
         HierarchySettings hierarchy = plan.hierarchy();
         return hierarchy == null

@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * Pieces of bytes for datagrams on their way, used again and again. They are cut from a few large arrays and have
- * numbers, so a garbage collector neither copies them nor looks for them. Threads take and return them by the dozen
- * through shelves of their own.
+ * A pool of reusable buffers for datagrams in flight. Chunks are slices of a few large slabs, addressed by number, so
+ * the garbage collector neither copies nor traces them. Each thread acquires and releases them in batches through its
+ * own cache.
  */
 final class ChunkPool {
-    /** The size of every chunk. A datagram of any permitted size fits, with its record header. */
+    /** The chunk size. It fits the largest datagram and its record header. */
     static final int CHUNK_BYTES = 2_048;
 
     private static final int CHUNK_SHIFT = 11;
@@ -19,79 +19,77 @@ final class ChunkPool {
 
     private final ArrayDeque<int[]> batches = new ArrayDeque<>();
     private volatile byte[][] slabs = new byte[0][];
-    private int cut;
+    private int allocated;
 
-    /** The stock of one thread. */
-    static final class Shelf {
+    /** One thread's cache of free chunks. */
+    static final class LocalCache {
         private final ChunkPool pool;
-        private final int[] stock = new int[2 * BATCH];
+        private final int[] free = new int[2 * BATCH];
         private int count;
 
-        Shelf(ChunkPool pool) {
+        LocalCache(ChunkPool pool) {
             this.pool = pool;
         }
 
-        int take() {
+        int acquire() {
             if (count == 0) {
-                count = pool.take(stock);
+                count = pool.acquire(free);
             }
-            return stock[--count];
+            return free[--count];
         }
 
-        void give(int chunk) {
-            if (count == stock.length) {
+        void release(int chunk) {
+            if (count == free.length) {
                 count -= BATCH;
-                pool.give(stock, count);
+                pool.release(free, count);
             }
-            stock[count++] = chunk;
+            free[count++] = chunk;
         }
     }
 
-    /** Returns the array that a chunk is a part of. */
+    /** Returns the slab that contains a chunk. */
     byte[] slab(int chunk) {
         return slabs[chunk >>> SLAB_SHIFT];
     }
 
-    /** Returns where in its array a chunk begins. */
-    static int begin(int chunk) {
+    /** Returns a chunk's offset in its slab. */
+    static int offset(int chunk) {
         return (chunk & (SLAB_CHUNKS - 1)) << CHUNK_SHIFT;
     }
 
-    /**
-     * Returns the bytes of all chunks ever made. That is the most that datagrams on their way have needed, rounded up.
-     */
+    /** Returns the total size of all slabs, which is the peak memory of datagrams in flight, rounded up. */
     long bytes() {
         return Arrays.stream(slabs).mapToLong(slab -> slab.length).sum();
     }
 
-    private synchronized int take(int[] into) {
+    private synchronized int acquire(int[] into) {
         int[] batch = batches.poll();
         if (batch != null) {
             System.arraycopy(batch, 0, into, 0, BATCH);
             return BATCH;
         }
         byte[][] all = slabs;
-        if (all.length == 0 || cut << CHUNK_SHIFT == all[all.length - 1].length) {
+        if (all.length == 0 || allocated << CHUNK_SHIFT == all[all.length - 1].length) {
             addSlab(all);
         }
-        int first = ((slabs.length - 1) << SLAB_SHIFT) + cut;
+        int first = ((slabs.length - 1) << SLAB_SHIFT) + allocated;
         for (int i = 0; i < BATCH; i++) {
             into[i] = first + i;
         }
-        cut += BATCH;
+        allocated += BATCH;
         return BATCH;
     }
 
-    /** Adds an array. Each is twice as large as the last one, so that a small swarm needs little. */
+    /** Adds a slab. Slab sizes double up to a maximum, so that a small swarm needs little memory. */
     private void addSlab(byte[][] all) {
         byte[][] grown = Arrays.copyOf(all, all.length + 1);
         int chunks = Math.min(SLAB_CHUNKS, BATCH << Math.min(all.length, SLAB_SHIFT));
         grown[all.length] = new byte[chunks << CHUNK_SHIFT];
         slabs = grown;
-        cut = 0;
+        allocated = 0;
     }
 
-    private synchronized void give(int[] from, int offset) {
+    private synchronized void release(int[] from, int offset) {
         batches.push(Arrays.copyOfRange(from, offset, offset + BATCH));
     }
 }

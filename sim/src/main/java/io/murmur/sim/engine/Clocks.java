@@ -1,16 +1,13 @@
 package io.murmur.sim.engine;
 
-/**
- * How far the wall clock of each agent's machine is ahead of the simulation's time. It is set only between two
- * intervals.
- */
+/** The offset of each agent's wall clock from simulated time. Changes only between intervals. */
 final class Clocks {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final long[] aheadNanos;
 
-    Clocks(int places) {
-        aheadNanos = new long[places];
+    Clocks(int capacity) {
+        aheadNanos = new long[capacity];
     }
 
     void set(int agent, long ahead) {
@@ -21,7 +18,7 @@ final class Clocks {
         return aheadNanos[agent];
     }
 
-    /** Returns what an agent's clock shows. */
+    /** Returns an agent's wall-clock time. */
     long millis(int agent, long nowNanos) {
         return (nowNanos + aheadNanos[agent]) / NANOS_PER_MILLI;
     }

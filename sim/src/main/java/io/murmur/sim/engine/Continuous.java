@@ -6,14 +6,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Continuous time, as in a real network: every datagram takes its latency, and every timer its delay. A step is at most
- * as long as the least latency. A datagram that is sent in one step therefore arrives in a later one, and shards need
- * to meet only once a step. Parallel discrete-event simulation calls this least latency the lookahead.
+ * Continuous time, as on a real network: each datagram has a latency and each timer a delay. A step is no longer than
+ * the minimum latency (the lookahead of parallel discrete-event simulation). A datagram therefore always arrives in a
+ * later step, and shards synchronise only once a step.
  */
 final class Continuous implements Timing {
-    /**
-     * The most steps that the slowest datagram may take. If latencies spread wider, the fastest datagrams take a step.
-     */
+    /** The maximum latency in steps. If the range of latencies is wider, the shortest are rounded up to one step. */
     private static final int STEPS_MAX = 2_048;
 
     private final long startNanos;
@@ -29,11 +27,11 @@ final class Continuous implements Timing {
         this.startNanos = startNanos;
         this.intervalNanos = intervalNanos;
         this.conditions = conditions;
-        long most = 2 * conditions.mostNanos();
-        long wanted = Math.clamp(conditions.leastNanos(), most / STEPS_MAX + 1, intervalNanos);
-        // a whole number of steps to an interval, so that intervals end where steps do
+        long maxNanos = 2 * conditions.mostNanos();
+        long wanted = Math.clamp(conditions.leastNanos(), maxNanos / STEPS_MAX + 1, intervalNanos);
+        // the step divides the interval, so that intervals end on step boundaries
         stepNanos = intervalNanos / ((intervalNanos + wanted - 1) / wanted);
-        slots = (int) (most / stepNanos) + 3;
+        slots = (int) (maxNanos / stepNanos) + 3;
     }
 
     @Override
@@ -42,7 +40,7 @@ final class Continuous implements Timing {
     }
 
     @Override
-    public void begin(Shard[] all, WorkerPool threads) {
+    public void attach(Shard[] all, WorkerPool threads) {
         shards = all;
         workers = threads;
     }
@@ -73,10 +71,10 @@ final class Continuous implements Timing {
 
     private void work(Shard shard) {
         ShardInbox inbox = shard.worker().inbox;
-        Agenda agenda = shard.worker().agenda;
-        boolean mail = shard.gather(shards, (int) (step % slots));
-        Timers.Slot due = shard.timers().drain(step);
-        if (due == null && !mail) {
+        DueTimers agenda = shard.worker().agenda;
+        boolean hasDatagrams = shard.gather(shards, (int) (step % slots));
+        TimingWheel.Slot due = shard.timers().drain(step);
+        if (due == null && !hasDatagrams) {
             return;
         }
         if (due == null) {
@@ -85,29 +83,27 @@ final class Continuous implements Timing {
             agenda.sort(due, shard.count());
             shard.timers().recycle(due);
         }
-        if (!mail) {
+        if (!hasDatagrams) {
             inbox.clear(shard.count());
         }
-        for (int place = 0; place < shard.count(); place++) {
-            if (inbox.first(place) < inbox.first(place + 1) || agenda.first(place) < agenda.first(place + 1)) {
-                live(shard, place, inbox, agenda);
+        for (int local = 0; local < shard.count(); local++) {
+            if (inbox.first(local) < inbox.first(local + 1) || agenda.first(local) < agenda.first(local + 1)) {
+                runAgent(shard, local, inbox, agenda);
             }
         }
-        inbox.release(shard.worker().shelf);
+        inbox.release(shard.worker().cache);
     }
 
-    /**
-     * Runs one agent's step: its datagrams and timers in the order of their times. At equal times, timers come first.
-     */
-    private void live(Shard shard, int place, ShardInbox inbox, Agenda agenda) {
-        inbox.sortByTime(place);
+    /** Processes one agent's datagrams and timers in time order. Timers win ties. */
+    private void runAgent(Shard shard, int local, ShardInbox inbox, DueTimers agenda) {
+        inbox.sortByTime(local);
         PendingTimers timers = shard.pending();
-        timers.begin(agenda, place);
-        int record = inbox.first(place);
-        int end = inbox.first(place + 1);
+        timers.open(agenda, local);
+        int record = inbox.first(local);
+        int end = inbox.first(local + 1);
         while (record < end || !timers.isEmpty()) {
             if (record < end && (timers.isEmpty() || inbox.time(record) < timers.time())) {
-                shard.deliver(place, record, nowNanos() + inbox.time(record));
+                shard.deliver(local, record, nowNanos() + inbox.time(record));
                 record++;
             } else {
                 long now = nowNanos() + timers.time();
@@ -115,22 +111,22 @@ final class Continuous implements Timing {
                 shard.fire(agent, timers.pop(), now);
             }
         }
-        timers.end();
+        timers.close();
     }
 
     @Override
-    public long[] mark() {
+    public long[] snapshot() {
         return new long[] {step};
     }
 
     @Override
-    public void resume(long[] mark) {
+    public void restore(long[] mark) {
         step = mark[0];
     }
 
     @Override
     public void command() {
-        // what is done to an agent now, it has behind it when the step begins
+        // nothing to order: a command completes before the next step starts
     }
 
     @Override
@@ -141,21 +137,20 @@ final class Continuous implements Timing {
         if (due == step && of.pending().isOpen()) {
             of.pending().add(of.timerAgent(), token, time);
         } else {
-            of.await(due, token, time);
+            of.addTimer(due, token, time);
         }
     }
 
     @Override
     public void send(Shard from, int receiver, DatagramWriter datagram) {
-        long luck = conditions.luck(from.current(), from.sequence());
-        if (conditions.loses(luck, from.current(), receiver)) {
+        long randomBits = conditions.luck(from.current(), from.sequence());
+        if (conditions.loses(randomBits, from.current(), receiver)) {
             from.lose(receiver);
             return;
         }
-        post(from, receiver, datagram, conditions.latencyNanos(luck, from.current(), receiver, false));
-        if (conditions.doubles(luck)) {
-            from.tally().duplicated++;
-            post(from, receiver, datagram, conditions.latencyNanos(luck, from.current(), receiver, true));
+        post(from, receiver, datagram, conditions.latencyNanos(randomBits, from.current(), receiver, false));
+        if (conditions.doubles(randomBits)) {
+            post(from, receiver, datagram, conditions.latencyNanos(randomBits, from.current(), receiver, true));
         }
     }
 

@@ -2,18 +2,18 @@ package io.murmur.sim.engine;
 
 import java.util.List;
 
-/** Watches the datagrams of one shard's agents. The thread that works on the shard calls it. */
+/** Observes the datagrams of one shard's agents. Called on the thread that is processing the shard. */
 public interface DatagramSink {
-    /** Takes a datagram that an agent sends, whether it will arrive or not. */
+    /** Called when an agent sends a datagram, whether or not it will arrive. */
     void sent(int sender, int bytes);
 
-    /** Takes a datagram that the network loses on its way. */
+    /** Called when the network drops a datagram. */
     void lost(int sender, int receiver, long nowNanos);
 
-    /** Takes a datagram that an agent receives. */
+    /** Called when an agent receives a datagram. */
     void received(int receiver, int bytes);
 
-    /** Returns one that tells several. */
+    /** Returns a sink that forwards to all of {@code sinks}. */
     static DatagramSink all(List<DatagramSink> sinks) {
         return sinks.size() == 1
                 ? sinks.getFirst()

@@ -11,22 +11,22 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The disks of the agents that are full. An agent that starts again finds what it held when its disk became full. Until
- * there is room again it cannot keep a vote. Disks change only between two intervals.
+ * Simulates full disks. While its disk is full an agent cannot persist a vote, and a restart restores the state from
+ * when the disk filled up. Changes only between intervals.
  */
 final class Disks {
     private final Map<Integer, Saved> full = new HashMap<>();
-    /** What agents find that ended while their disks were full, although there is room again. */
-    private final Map<Integer, Saved> left = new HashMap<>();
+    /** The stale contents of disks that were freed while their agent was stopped. */
+    private final Map<Integer, Saved> stale = new HashMap<>();
 
     /**
-     * What is on a full disk.
+     * The contents of a disk.
      *
-     * @param elections of the agent's groups, empty in a flat swarm
-     * @param group that the agent is a member of, or 0
+     * @param elections the election state of each group; empty in a flat swarm
+     * @param group the agent's group, or 0
      */
     record Saved(State state, long incarnation, long lastVersion, Map<Long, HardState> elections, long group) {
-        /** Returns what an agent's host keeps of it if its disk works. */
+        /** Returns what a working disk contains for an agent. */
         static Saved of(Agent agent) {
             Hierarchy hierarchy = agent.extension() instanceof Hierarchy tree ? tree : null;
             return new Saved(
@@ -38,47 +38,39 @@ final class Disks {
         }
     }
 
-    /** What is on the full disks, and what agents find that ended while theirs were full. */
-    record Content(Map<Integer, Saved> full, Map<Integer, Saved> left) {}
+    /** The checkpointed state: the full disks and the stale ones. */
+    record Content(Map<Integer, Saved> full, Map<Integer, Saved> stale) {}
 
     Content content() {
-        return new Content(full, left);
+        return new Content(full, stale);
     }
 
-    void take(Content content) {
+    void restore(Content content) {
         full.putAll(content.full);
-        left.putAll(content.left);
+        stale.putAll(content.stale);
     }
 
-    /** Fills the disk of an agent, unless it is full already. */
+    /** Fills an agent's disk, unless it is already full. */
     void fill(int index, Agent agent) {
         full.putIfAbsent(index, Saved.of(agent));
     }
 
-    /**
-     * Makes room on a disk. An agent that runs saves everything at once.
-     *
-     * @param running whether it does
-     */
+    /** Frees a disk. A running agent persists its state immediately; a stopped agent's disk stays stale. */
     void free(int index, boolean running) {
         Saved old = full.remove(index);
         if (old != null && !running) {
-            left.put(index, old);
+            stale.put(index, old);
         }
     }
 
-    /** Returns what an agent that ended finds on its disk when it starts again. */
+    /** Returns what a stopped agent finds on its disk when it restarts. */
     Saved saved(int index, Agent last) {
-        Saved old = full.containsKey(index) ? full.get(index) : left.remove(index);
+        Saved old = full.containsKey(index) ? full.get(index) : stale.remove(index);
         return old == null ? Saved.of(last) : old;
     }
 
-    /**
-     * Returns a store that keeps nothing new while the disk of the agent at work is full.
-     *
-     * @param shard knows which agent that is
-     */
-    ElectionStore over(ElectionStore store, Shard shard) {
+    /** Wraps a store so that writes fail while the disk of the shard's current agent is full. */
+    ElectionStore wrap(ElectionStore store, Shard shard) {
         return new ElectionStore() {
             @Override
             public HardState kept(long of, Configuration founding) {
@@ -87,12 +79,12 @@ final class Disks {
 
             @Override
             public boolean keep(long of, long term, long vote) {
-                return works() && store.keep(of, term, vote);
+                return writable() && store.keep(of, term, vote);
             }
 
             @Override
             public boolean keep(long of, Configuration configuration) {
-                return works() && store.keep(of, configuration);
+                return writable() && store.keep(of, configuration);
             }
 
             @Override
@@ -102,12 +94,12 @@ final class Disks {
 
             @Override
             public void group(long next) {
-                if (works()) {
+                if (writable()) {
                     store.group(next);
                 }
             }
 
-            private boolean works() {
+            private boolean writable() {
                 return full.isEmpty() || !full.containsKey(shard.current());
             }
         };

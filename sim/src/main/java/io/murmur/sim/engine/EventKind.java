@@ -2,7 +2,7 @@ package io.murmur.sim.engine;
 
 import io.murmur.protocol.host.Event;
 
-/** The kinds of kernel events, for counting them. The most frequent kinds come first. */
+/** The kinds of kernel events, as counter indices. The most frequent come first. */
 public enum EventKind {
     DIGEST_ANSWERED,
     EXCHANGE_ENDED,
@@ -33,7 +33,7 @@ public enum EventKind {
 
     static final int COUNT = values().length;
 
-    @SuppressWarnings("EnumOrdinal") // an index into counters of this run, never stored
+    @SuppressWarnings("EnumOrdinal") // an index into in-memory counters, never persisted
     int index() {
         return ordinal();
     }

@@ -4,30 +4,30 @@ import io.murmur.protocol.host.Event;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the agents of one shard, for telemetry, a checker or a tracker. The thread that works on the shard calls it,
- * so there is one call at a time. It must not call an agent back.
+ * Observes the events of one shard's agents, for telemetry, a checker or a tracker. Called on the thread that is
+ * processing the shard, so calls never overlap. Must not call back into an agent.
  */
 @FunctionalInterface
 public interface EventSink {
     /**
-     * Takes an event of an agent.
+     * Called for each event.
      *
-     * @param agent its index in the swarm
+     * @param agent the agent's index in the swarm
      * @param nowNanos the agent's time, in nanoseconds since the Unix epoch
      */
     void observe(int agent, long nowNanos, Event event);
 
-    /** Returns what also watches the agents' datagrams, or null. It is asked once, before the first event. */
+    /** Returns a sink for the agents' datagrams, or null. Called once, before the first event. */
     default @Nullable DatagramSink datagrams() {
         return null;
     }
 
-    /** Returns whether it wants to know of each exchange. They are most of what happens in a swarm, and few ask. */
+    /** Returns whether this sink needs exchange events. They are the bulk of all events, and few sinks use them. */
     default boolean followsExchanges() {
         return true;
     }
 
-    /** Returns a sink that wants to know nothing. */
+    /** Returns a sink that ignores all events. */
     static EventSink none() {
         return new EventSink() {
             @Override
@@ -40,14 +40,14 @@ public interface EventSink {
         };
     }
 
-    /** Makes the sink of each shard. */
+    /** Creates a sink for each shard. */
     @FunctionalInterface
     interface Factory {
         /**
-         * Returns the sink of the shard that holds these agents.
+         * Returns the sink for a shard.
          *
-         * @param first the index of its first agent
-         * @param count the number of its agents
+         * @param first the index of the shard's first agent
+         * @param count the number of agents in the shard
          */
         EventSink open(int first, int count);
     }

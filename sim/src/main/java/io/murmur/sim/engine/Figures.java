@@ -2,76 +2,63 @@ package io.murmur.sim.engine;
 
 import java.util.Arrays;
 
-/** Counts of what has happened in a swarm so far. */
+/** A snapshot of a swarm's cumulative counters. */
 public final class Figures {
-    private final ShardTally tally;
+    private final ShardCounters counters;
     private final long mailBytes;
     private final long cpuNanos;
 
-    Figures(ShardTally tally, long mailBytes, long cpuNanos) {
-        this.tally = tally;
+    Figures(ShardCounters counters, long mailBytes, long cpuNanos) {
+        this.counters = counters;
         this.mailBytes = mailBytes;
         this.cpuNanos = cpuNanos;
     }
 
-    /** Returns the inputs that agents have worked on: datagrams received, timers fired, and commands. */
+    /** Returns the number of inputs processed: datagrams received, timers fired and commands. */
     public long inputs() {
-        return tally.inputs();
+        return counters.inputs();
     }
 
-    /** Returns the kernel events of all kinds. Each is one operation of one agent. */
+    /** Returns the number of kernel events of all kinds. Each is one operation of one agent. */
     public long operations() {
-        return Arrays.stream(tally.events).sum();
+        return Arrays.stream(counters.events).sum();
     }
 
-    /** Returns the kernel events of a kind. */
+    /** Returns the number of kernel events of one kind. */
     public long events(EventKind kind) {
-        return tally.events[kind.index()];
+        return counters.events[kind.index()];
     }
 
-    /** Returns the datagrams that agents sent, lost ones included. */
+    /** Returns the number of datagrams sent, including lost ones. */
     public long sent() {
-        return tally.sent;
+        return counters.sent;
     }
 
     public long bytesSent() {
-        return tally.bytesSent;
+        return counters.bytesSent;
     }
 
-    /** Returns the datagrams that carried, offered or asked for entries. */
-    public long naming() {
-        return tally.naming;
+    /** Returns the number of datagrams that carried, offered or requested entries. */
+    public long entryDatagrams() {
+        return counters.entryDatagrams;
     }
 
-    public long received() {
-        return tally.received;
-    }
-
-    /** Returns the datagrams that the network lost. */
+    /** Returns the number of datagrams that the network dropped. */
     public long lost() {
-        return tally.lost;
+        return counters.lost;
     }
 
-    public long duplicated() {
-        return tally.duplicated;
-    }
-
-    /** Returns the datagrams to agents that did not run. */
-    public long undelivered() {
-        return tally.undelivered;
-    }
-
-    /** Returns the entries that arrived whole, whether they were applied or not. */
+    /** Returns the number of complete entries received, whether or not they were applied. */
     public long payloads() {
         return events(EventKind.ENTRY_APPLIED) + events(EventKind.ENTRY_IGNORED);
     }
 
-    /** Returns the most bytes that datagrams on their way have needed. */
+    /** Returns the peak memory of datagrams in flight, in bytes. */
     public long mailBytes() {
         return mailBytes;
     }
 
-    /** Returns the CPU time of the working threads. Waiting at barriers counts. */
+    /** Returns the CPU time of the worker threads, including spinning at barriers. */
     public long cpuNanos() {
         return cpuNanos;
     }

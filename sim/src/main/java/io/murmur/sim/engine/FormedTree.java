@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A tree of groups that has formed already. Neighbouring agents are in one group, and neighbouring groups in one unit.
- * The first agent or group of each leads it. Agents that know the same share one object.
+ * A tree of groups that is already formed. Consecutive agents share a group, and consecutive groups share a unit. The
+ * first agent or group of each is its leader. Agents with the same view share one object.
  */
 final class FormedTree {
     private final Population population;
@@ -27,7 +27,7 @@ final class FormedTree {
     private final int groups;
     private final int zones;
     private final List<Roster> rosters = new ArrayList<>();
-    private final List<List<KnownTree>> places = new ArrayList<>();
+    private final List<List<KnownTree>> views = new ArrayList<>();
 
     FormedTree(Population population, HierarchySettings settings, ValueInterner sharing, GroupLayout layout) {
         this.population = population;
@@ -48,7 +48,7 @@ final class FormedTree {
             units.add(zone(zone));
         }
         if (zones == 0) {
-            settle(0, List.of(group(0)), List.of());
+            addViews(0, List.of(group(0)), List.of());
         }
         Directory top = Directory.of(id(2, 0), 2, units);
         for (int zone = 0; zone < zones; zone++) {
@@ -60,22 +60,22 @@ final class FormedTree {
                 if (zones > 1) {
                     chain.add(top());
                 }
-                settle(firstGroup(zone) + i, chain, directories);
+                addViews(firstGroup(zone) + i, chain, directories);
             }
         }
     }
 
     /**
-     * Settles what the agents of a group know. Members know their group and the units above it. Leaders and deputies
-     * also know the groups of their unit, and the nodes of a unit know the units beside it.
+     * Builds the views of a group's agents. Members know their group and the units above it. Leaders and deputies also
+     * know the other groups of their unit, and a unit's nodes know its sibling units.
      */
-    private void settle(int group, List<Descriptor> chain, List<Directory> directories) {
+    private void addViews(int group, List<Descriptor> chain, List<Directory> directories) {
         List<KnownTree> known = new ArrayList<>();
         known.add(new KnownTree(chain, List.of()));
         for (int levels = 1; levels <= directories.size(); levels++) {
             known.add(new KnownTree(chain, directories.subList(0, levels)));
         }
-        places.add(known);
+        views.add(known);
         rosters.add(population.roster(first(group), first(group + 1)));
     }
 
@@ -137,13 +137,13 @@ final class FormedTree {
         return rosters.get(groupOf(index));
     }
 
-    /** Makes the hierarchy of an agent, with what its host keeps. */
+    /** Returns an agent's hierarchy extension, backed by {@code store}. */
     Extension.Factory of(int index, ElectionStore store) {
         int group = groupOf(index);
-        List<KnownTree> known = places.get(group);
+        List<KnownTree> known = views.get(group);
         int rank = rank(index - first(group), group);
-        KnownTree place = known.get(Math.min(rank, known.size() - 1));
-        return local -> new Hierarchy(local, settings, place, store, sharing);
+        KnownTree view = known.get(Math.min(rank, known.size() - 1));
+        return local -> new Hierarchy(local, settings, view, store, sharing);
     }
 
     private int rank(int number, int group) {
@@ -154,7 +154,7 @@ final class FormedTree {
         while (zones > 0 && group >= firstGroup(zone + 1)) {
             zone++;
         }
-        boolean speaks = zones > 0 && number == 0 && group - firstGroup(zone) < starters();
-        return speaks ? 2 : 1;
+        boolean representsUnit = zones > 0 && number == 0 && group - firstGroup(zone) < starters();
+        return representsUnit ? 2 : 1;
     }
 }

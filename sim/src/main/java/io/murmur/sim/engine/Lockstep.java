@@ -8,18 +8,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Synchronous rounds, the model in which papers count gossip. Timers fire only at the start of a round. A timer fires
- * in the round nearest to its time, but not before the next one. An exchange that begins in a round also ends in it. An
- * agent passes on nothing in the round in which it learnt it.
+ * Synchronous rounds, the model used in the gossip literature. Timers fire at the start of the round nearest to their
+ * deadline, but no earlier than the next round. An exchange completes in the round in which it starts. An agent never
+ * forwards an update in the round in which it received it.
  *
- * <p>A round has three phases. First, timers fire. Then datagrams without news (digests, answers, questions) are
- * delivered in waves, until there are no more. At last all datagrams with news are delivered together. Answers to them
- * may still arrive in the same round, but news that is sent from then on waits for the end of the next round.
+ * <p>A round has three phases. First, timers fire. Second, control datagrams (digests, requests and responses without
+ * updates) are delivered in waves until none remain. Third, all datagrams with updates are delivered together. Control
+ * responses to those still arrive in the same round, but further updates wait until the end of the next.
  */
 final class Lockstep implements Timing {
-    private static final int NEWS = 2;
-    private static final int EDITIONS = 3;
-    /** More waves than any exchange has steps. If there are more, two agents answer each other without end. */
+    private static final int CONTROL_SLOTS = 2;
+    private static final int UPDATE_SLOTS = 3;
+    /** More waves than any exchange needs. Reaching it means that two agents are responding to each other forever. */
     private static final int WAVES_MAX = 256;
 
     private final long startNanos;
@@ -29,9 +29,9 @@ final class Lockstep implements Timing {
     private Shard[] shards = new Shard[0];
     private @Nullable WorkerPool workers;
     private long round;
-    private boolean between = true;
+    private boolean betweenRounds = true;
     private int wave;
-    private int edition;
+    private int updateSlot;
     private int phase;
 
     Lockstep(long startNanos, long intervalNanos, NetworkConditions conditions) {
@@ -40,17 +40,14 @@ final class Lockstep implements Timing {
         conditions(conditions);
     }
 
-    /**
-     * Returns the slots. Two are for datagrams without news, of this wave and the next. Three are for news, of this
-     * round and the next two.
-     */
+    /** Two slots for control datagrams (this wave and the next) and three for updates (this round and the next two). */
     @Override
     public int slots() {
-        return NEWS + EDITIONS;
+        return CONTROL_SLOTS + UPDATE_SLOTS;
     }
 
     @Override
-    public void begin(Shard[] all, WorkerPool threads) {
+    public void attach(Shard[] all, WorkerPool threads) {
         shards = all;
         workers = threads;
     }
@@ -61,10 +58,10 @@ final class Lockstep implements Timing {
         clear = next.clear();
     }
 
-    /** Returns the time. Between two rounds it is that of the last one. */
+    /** Returns the current time. Between rounds, that is the time of the previous round. */
     @Override
     public long nowNanos() {
-        return boundary(between ? round - 1 : round);
+        return boundary(betweenRounds ? round - 1 : round);
     }
 
     private long boundary(long step) {
@@ -77,15 +74,15 @@ final class Lockstep implements Timing {
     }
 
     @Override
-    public long[] mark() {
-        return new long[] {round, wave, edition, phase};
+    public long[] snapshot() {
+        return new long[] {round, wave, updateSlot, phase};
     }
 
     @Override
-    public void resume(long[] mark) {
+    public void restore(long[] mark) {
         round = mark[0];
         wave = (int) mark[1];
-        edition = (int) mark[2];
+        updateSlot = (int) mark[2];
         phase = (int) mark[3];
     }
 
@@ -102,23 +99,23 @@ final class Lockstep implements Timing {
     @Override
     public void advance() {
         settle();
-        between = false;
+        betweenRounds = false;
         phase++;
         each(shard -> fire(shard));
         waves();
-        int due = NEWS + edition;
-        edition = (edition + 1) % EDITIONS;
+        int due = CONTROL_SLOTS + updateSlot;
+        updateSlot = (updateSlot + 1) % UPDATE_SLOTS;
         phase++;
         each(shard -> deliver(shard, due));
         waves();
         round++;
-        between = true;
+        betweenRounds = true;
     }
 
     private void waves() {
         for (int i = 0; posted(); i++) {
             if (i == WAVES_MAX) {
-                throw new IllegalStateException("exchanges do not end: round " + round);
+                throw new IllegalStateException("exchanges did not terminate in round " + round);
             }
             int due = wave;
             wave ^= 1;
@@ -134,19 +131,19 @@ final class Lockstep implements Timing {
     private boolean posted() {
         long sum = 0;
         for (Shard shard : shards) {
-            sum += shard.tally().posted;
-            shard.tally().posted = 0;
+            sum += shard.counters().posted;
+            shard.counters().posted = 0;
         }
         return sum > 0;
     }
 
     private void fire(Shard shard) {
-        Timers.Slot due = shard.timers().drain(round);
+        TimingWheel.Slot due = shard.timers().drain(round);
         if (due == null) {
             return;
         }
         long now = boundary(round);
-        Agenda agenda = shard.worker().agenda;
+        DueTimers agenda = shard.worker().agenda;
         agenda.sort(due, shard.count());
         shard.timers().recycle(due);
         for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
@@ -166,24 +163,24 @@ final class Lockstep implements Timing {
         for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
             deliver(shard, inbox, from, Math.min(shard.count(), from + Prefetcher.BATCH));
         }
-        inbox.release(shard.worker().shelf);
+        inbox.release(shard.worker().cache);
     }
 
     private void deliver(Shard shard, ShardInbox inbox, int from, int to) {
         long now = nowNanos();
         shard.worker().prefetcher.receivers(shard, inbox, from, to);
-        for (int place = from; place < to; place++) {
-            inbox.sortByTime(place);
-            for (int i = inbox.first(place); i < inbox.first(place + 1); i++) {
-                shard.deliver(place, i, now);
+        for (int local = from; local < to; local++) {
+            inbox.sortByTime(local);
+            for (int i = inbox.first(local); i < inbox.first(local + 1); i++) {
+                shard.deliver(local, i, now);
             }
         }
     }
 
     @Override
     public void schedule(Shard of, long delayNanos, long token) {
-        long base = between ? round - 1 : round;
-        of.await(base + Math.max(1, (delayNanos + intervalNanos / 2) / intervalNanos), token, 0);
+        long base = betweenRounds ? round - 1 : round;
+        of.addTimer(base + Math.max(1, (delayNanos + intervalNanos / 2) / intervalNanos), token, 0);
     }
 
     @Override
@@ -192,29 +189,28 @@ final class Lockstep implements Timing {
             post(from, receiver, datagram, false);
             return;
         }
-        long luck = conditions.luck(from.current(), from.sequence());
-        if (conditions.loses(luck, from.current(), receiver)) {
+        long randomBits = conditions.luck(from.current(), from.sequence());
+        if (conditions.loses(randomBits, from.current(), receiver)) {
             from.lose(receiver);
             return;
         }
-        post(from, receiver, datagram, conditions.holdsUp(luck, false));
-        if (conditions.doubles(luck)) {
-            from.tally().duplicated++;
-            post(from, receiver, datagram, conditions.holdsUp(luck, true));
+        post(from, receiver, datagram, conditions.delays(randomBits, false));
+        if (conditions.doubles(randomBits)) {
+            post(from, receiver, datagram, conditions.delays(randomBits, true));
         }
     }
 
     /**
-     * Posts a datagram. One without news that is held up arrives with the round's news. News that is held up arrives a
-     * round later.
+     * Enqueues a datagram. If delayed, a control datagram arrives with this round's updates, and an update one round
+     * late.
      */
-    private void post(Shard from, int receiver, DatagramWriter datagram, boolean heldUp) {
-        boolean news = DatagramLayout.carriesNews(datagram.bytes(), datagram.offset());
+    private void post(Shard from, int receiver, DatagramWriter datagram, boolean delayed) {
+        boolean hasUpdates = DatagramLayout.carriesNews(datagram.bytes(), datagram.offset());
         int slot = wave;
-        if (news || heldUp) {
-            slot = NEWS + (news && heldUp ? (edition + 1) % EDITIONS : edition);
+        if (hasUpdates || delayed) {
+            slot = CONTROL_SLOTS + (hasUpdates && delayed ? (updateSlot + 1) % UPDATE_SLOTS : updateSlot);
         } else {
-            from.tally().posted++;
+            from.counters().posted++;
         }
         from.post(slot, receiver, phase, datagram.bytes(), datagram.offset(), datagram.length());
     }

@@ -3,8 +3,8 @@ package io.murmur.sim.engine;
 import java.util.Arrays;
 
 /**
- * The timers that one agent has yet to see in this step, with the earliest first. Some were due at the start of the
- * step, and the agent asks for others during it. There are hardly ever more than a few.
+ * A priority queue of the current agent's timers in this step: those that were due when the step started, and those
+ * scheduled during it. There are rarely more than a few.
  */
 final class PendingTimers {
     private int[] agents = new int[8];
@@ -13,26 +13,26 @@ final class PendingTimers {
     private int size;
     private boolean open;
 
-    /** Begins an agent's step. */
-    void begin(Agenda agenda, int place) {
+    /** Starts an agent's step and loads its due timers. */
+    void open(DueTimers agenda, int local) {
         size = 0;
         open = true;
-        for (int i = agenda.first(place); i < agenda.first(place + 1); i++) {
+        for (int i = agenda.first(local); i < agenda.first(local + 1); i++) {
             add(agenda.agent(i), agenda.token(i), agenda.time(i));
         }
     }
 
-    /** Ends an agent's step. A timer for the same step would come too late from now on. */
-    void end() {
+    /** Ends an agent's step. No more timers can be added for it. */
+    void close() {
         open = false;
     }
 
-    /** Returns whether an agent's step is going on. */
+    /** Returns whether an agent's step is in progress. */
     boolean isOpen() {
         return open;
     }
 
-    /** Adds a timer behind those of the same time. */
+    /** Adds a timer, which fires after others with the same time. */
     void add(int agent, long token, int time) {
         if (size == agents.length) {
             agents = Arrays.copyOf(agents, 2 * size);
@@ -62,7 +62,7 @@ final class PendingTimers {
         return times[size - 1];
     }
 
-    /** Takes out the earliest timer, and returns its token. */
+    /** Removes the earliest timer and returns its token. */
     long pop() {
         return tokens[--size];
     }

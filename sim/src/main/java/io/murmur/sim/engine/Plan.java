@@ -6,21 +6,21 @@ import io.murmur.sim.network.NetworkConditions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a swarm is made of.
+ * The configuration of a simulated swarm.
  *
- * @param agents agents that know each other from the start
- * @param places agents that can ever be, those that join later included; at least {@code agents}
- * @param settings of every agent
- * @param hierarchy of every agent; null where they form no tree
- * @param timing when things happen
- * @param seed of all luck
- * @param threads that work; no result depends on it
- * @param shardSize agents per shard; no result depends on it
- * @param conditions what the network does at first
+ * @param agents the number of initial agents, which already know each other
+ * @param capacity the maximum number of agents, including those that join later; at least {@code agents}
+ * @param settings every agent's settings
+ * @param hierarchy every agent's tree settings; null for a flat swarm
+ * @param timing the time model
+ * @param seed the seed of all randomness
+ * @param threads the number of worker threads; does not affect results
+ * @param shardSize agents per shard; does not affect results
+ * @param conditions the initial network conditions
  */
 public record Plan(
         int agents,
-        int places,
+        int capacity,
         Settings settings,
         @Nullable HierarchySettings hierarchy,
         TimingKind timing,
@@ -28,26 +28,23 @@ public record Plan(
         int threads,
         int shardSize,
         NetworkConditions conditions) {
-    /** The usual number of agents in a shard. What they work with fits a core's cache. */
-    public static final int PARTITION_SIZE = 4_096;
+    /** The default number of agents per shard. Their working set fits in one core's cache. */
+    private static final int SHARD_SIZE_DEFAULT = 4_096;
 
     private static final int SHARD_SIZE_MAX = 1 << 20;
-    private static final int PARTITIONS_MAX = 1_024;
+    private static final int SHARDS_MAX = 1_024;
 
     public Plan {
-        if (agents < 0 || places < Math.max(1, agents)) {
-            throw new IllegalArgumentException(agents + " agents in " + places + " places");
+        if (agents < 0 || capacity < Math.max(1, agents)) {
+            throw new IllegalArgumentException(agents + " agents with a capacity of " + capacity);
         }
         if (threads < 1 || shardSize < 1 || shardSize > SHARD_SIZE_MAX) {
             throw new IllegalArgumentException(threads + " threads, " + shardSize + " agents per shard");
         }
     }
 
-    /**
-     * Returns the usual shard size for a number of agents. It grows with the swarm, since otherwise there would be too
-     * many pairs of shards.
-     */
+    /** Returns the default shard size for a swarm. It grows with the swarm to limit the number of shard pairs. */
     public static int shardSize(int agents) {
-        return Math.min(SHARD_SIZE_MAX, Math.max(PARTITION_SIZE, agents / PARTITIONS_MAX));
+        return Math.min(SHARD_SIZE_MAX, Math.max(SHARD_SIZE_DEFAULT, agents / SHARDS_MAX));
     }
 }

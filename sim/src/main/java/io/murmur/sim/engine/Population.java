@@ -10,11 +10,11 @@ import io.murmur.sim.network.Regions;
 import java.util.Arrays;
 
 /**
- * The identities of all agents. The seed spreads their ids over all 64 bits, their addresses are made of their indices,
- * and their zones are those of their regions.
+ * The identities of all agents. An agent's id is derived from the seed and spread over 64 bits, its address encodes its
+ * index, and its zone is its region.
  */
 public final class Population {
-    /** The upper part of an IPv6 address that holds an IPv4 one. */
+    /** The prefix of an IPv4-mapped IPv6 address. */
     private static final long MAPPED = 0xFFFF_0000_0000L;
 
     private final long seed;
@@ -25,18 +25,18 @@ public final class Population {
         this.regions = regions;
     }
 
-    /** Returns the id of the agent with an index. Each agent has another one. */
+    /** Returns an agent's unique id. */
     public long id(int index) {
         return id(seed, index);
     }
 
-    /** Returns the id of the agent with an index in the swarm of a seed. */
+    /** Returns an agent's id in the swarm with the given seed. */
     public static long id(long seed, int index) {
         return mix(mix(seed) + index);
     }
 
-    /** Returns the seed of one life of an agent. */
-    long dice(int index, long incarnation) {
+    /** Returns the random seed for one incarnation of an agent. */
+    long randomSeed(int index, long incarnation) {
         return mix(seed, index, incarnation);
     }
 
@@ -44,9 +44,9 @@ public final class Population {
         return new Member(id(index), address(index), incarnation, Status.ALIVE, "", regions.zone(index));
     }
 
-    /** Returns the roster of the agents from one index to before another. */
+    /** Returns a roster of the agents from {@code from} (inclusive) to {@code to} (exclusive). */
     Roster roster(int from, int to) {
-        // numbers sort many times faster than members, and leave the roster next to nothing to sort
+        // sorting longs is much faster than sorting members, and leaves the roster almost sorted
         long[] order = new long[to - from];
         Arrays.setAll(order, i -> ((id(from + i) ^ Long.MIN_VALUE) & -1L << Integer.SIZE) | (from + i));
         Arrays.sort(order);
@@ -54,14 +54,13 @@ public final class Population {
                 Arrays.stream(order).mapToObj(each -> member((int) each, 0)).toList());
     }
 
-    /** Returns the address of the agent with an index. It is an IPv4 address, since most are. */
+    /** Returns an agent's address. It is IPv4, the common case. */
     public static Address address(int index) {
         return new Address(0, MAPPED | index, 1);
     }
 
     /**
-     * Returns the index of the agent with an address. For other addresses, returns another number, which may be below
-     * 0.
+     * Returns the agent index encoded in an address. For a foreign address the result is arbitrary and may be negative.
      */
     public static int indexOf(Address address) {
         return (int) address.low();

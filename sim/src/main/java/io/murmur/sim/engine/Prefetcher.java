@@ -6,16 +6,16 @@ import io.murmur.protocol.roster.Roster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the next few agents into the processor's cache. An agent at work waits for each of its parts in turn. In a short loop
- * over many agents the processor waits for all of them at once. Nothing here changes the course of a run.
+ * Loads the next few agents into the CPU cache. Running an agent takes its cache misses one after another; a tight loop
+ * over many agents overlaps them. Prefetching does not affect results.
  */
 final class Prefetcher {
-    /** So many agents and their datagrams fit the first cache. */
+    /** The number of agents that fit in the L1 cache with their datagrams. */
     static final int BATCH = 32;
 
-    /** The peers of a usual round. */
+    /** The number of peers in a typical round. */
     private static final int DRAWS = 3;
-    /** A roster up to this size stays in the caches. */
+    /** A roster up to this size stays cached. */
     private static final int CACHED_MEMBERS_MAX = 10_000;
 
     private final Agent[] agents = new Agent[BATCH];
@@ -23,31 +23,31 @@ final class Prefetcher {
     private final @Nullable Member[] peers = new Member[BATCH * DRAWS];
     private int size;
 
-    @SuppressWarnings("UnusedVariable") // the compiler would drop reads whose results go nowhere
-    private long kept;
+    @SuppressWarnings("UnusedVariable") // stops the JIT from eliminating the reads
+    private long blackhole;
 
-    /** Fetches the agents from one place to before another that have datagrams, and these datagrams. */
+    /** Prefetches the agents in a range that have datagrams, and those datagrams. */
     void receivers(Shard shard, ShardInbox inbox, int from, int to) {
         size = 0;
-        for (int place = from; place < to; place++) {
-            if (inbox.first(place) < inbox.first(place + 1)) {
-                add(shard.agent(place));
+        for (int local = from; local < to; local++) {
+            if (inbox.first(local) < inbox.first(local + 1)) {
+                add(shard.agent(local));
             }
         }
-        kept += inbox.prefetch(inbox.first(from), inbox.first(to)) + parts();
+        blackhole += inbox.prefetch(inbox.first(from), inbox.first(to)) + parts();
     }
 
-    /** Fetches the agents from one place to before another that have timers, and the peers that they will draw. */
-    void due(Shard shard, Agenda agenda, int from, int to) {
+    /** Prefetches the agents in a range that have timers due, and the peers that they will select. */
+    void due(Shard shard, DueTimers agenda, int from, int to) {
         size = 0;
-        for (int place = from; place < to; place++) {
-            if (agenda.first(place) < agenda.first(place + 1)) {
-                add(shard.agent(place));
+        for (int local = from; local < to; local++) {
+            if (agenda.first(local) < agenda.first(local + 1)) {
+                add(shard.agent(local));
             }
         }
-        kept += parts();
+        blackhole += parts();
         if (size > 0 && agents[0].roster().size() > CACHED_MEMBERS_MAX) {
-            kept += peers(agents[0].roster());
+            blackhole += peers(agents[0].roster());
         }
     }
 
@@ -57,7 +57,7 @@ final class Prefetcher {
         }
     }
 
-    /** Each loop follows one reference further than the one before, so that no read waits for another. */
+    /** Each loop follows one more reference than the previous one, so that no read depends on another. */
     private long parts() {
         long sum = 0;
         for (int i = 0; i < size; i++) {
@@ -69,7 +69,7 @@ final class Prefetcher {
         return sum;
     }
 
-    /** Neighbours nearly always share a roster of this size. */
+    /** Takes one roster for the batch, since adjacent agents nearly always share a roster this large. */
     private long peers(Roster roster) {
         int count = size * DRAWS;
         for (int i = 0; i < count; i++) {

@@ -16,15 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host of a few thousand neighbouring agents. It gives them their datagrams and timers, one agent at a time. It
- * puts what they send into streams to the other shards. One thread at a time works on a shard.
+ * Hosts a few thousand consecutive agents. It delivers their datagrams and timers, one agent at a time, and queues what
+ * they send by target shard. Within a shard, an agent is addressed by its local index. Only one thread processes a
+ * shard at a time.
  */
 final class Shard implements Host {
-    /** The most bytes of a datagram. Such a datagram fits any path. */
+    /** The maximum datagram size, which fits any path MTU. */
     static final int DATAGRAM_BYTES_MAX = 1_200;
 
-    private static final int LIFE_SHIFT = 24;
-    private static final int PLACE_MASK = (1 << LIFE_SHIFT) - 1;
+    private static final int GENERATION_SHIFT = 24;
+    private static final int LOCAL_MASK = (1 << GENERATION_SHIFT) - 1;
 
     private final Layout layout;
     private final int index;
@@ -34,29 +35,29 @@ final class Shard implements Host {
     private final boolean followsExchanges;
     private final @Nullable DatagramSink datagrams;
     private final @Nullable Agent[] agents;
-    private final byte[] lives;
+    private final byte[] generations;
     private final boolean[] running;
     private final int[] sent;
     private final int[] payloads;
-    private final @Nullable Stream[][] streams;
+    private final @Nullable DatagramQueue[][] queues;
     private final DatagramWriter writer = new DatagramWriter();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
-    private ShardTally tally = new ShardTally();
-    private Timers timers = new Timers();
+    private ShardCounters counters = new ShardCounters();
+    private TimingWheel timers = new TimingWheel();
     private final PendingTimers pending = new PendingTimers();
     private @Nullable Toolkit tools;
     private @Nullable Clocks clocks;
     private @Nullable Signer signer;
-    /** Null until an agent here stands still. */
-    private @Nullable Standstill still;
-    /** Null until an agent here lies. */
-    private @Nullable FalseDatagrams falsehood;
+    /** Null until an agent in this shard is paused. */
+    private @Nullable PausedAgents pausedAgents;
+    /** Null until an agent in this shard becomes Byzantine. */
+    private @Nullable DatagramTamperer tamperer;
 
     private Worker worker;
     private int current;
     private long nowNanos;
 
-    /** How agents are distributed over shards of one size. */
+    /** The assignment of agents to shards of equal size. */
     record Layout(int agents, int shardSize) {
         int shards() {
             return (agents + shardSize - 1) / shardSize;
@@ -86,46 +87,55 @@ final class Shard implements Host {
         this.worker = worker;
         int count = layout.count(index);
         agents = new Agent[count];
-        lives = new byte[count];
+        generations = new byte[count];
         running = new boolean[count];
         sent = new int[count];
         payloads = new int[count];
-        streams = new Stream[slots][layout.shards()];
+        queues = new DatagramQueue[slots][layout.shards()];
     }
 
-    /** Has datagrams tell what their sender's clock shows, from now on. */
-    void tell(@Nullable Clocks of) {
+    /** Timestamps datagrams with their sender's wall clock from now on. */
+    void setClocks(@Nullable Clocks of) {
         clocks = of;
     }
 
-    /** Returns what there is between two intervals, except for the agents. */
-    ShardImage image() {
+    /** Returns the shard's state between intervals, without its agents. */
+    ShardSnapshot snapshot() {
         timers.trim();
-        return new ShardImage(lives, running, sent, payloads, tally, timers, still, liars(), ShardImage.mail(streams));
+        return new ShardSnapshot(
+                generations,
+                running,
+                sent,
+                payloads,
+                counters,
+                timers,
+                pausedAgents,
+                liars(),
+                ShardSnapshot.inFlight(queues));
     }
 
-    private FalseDatagrams.@Nullable Liars liars() {
-        return falsehood == null ? null : falsehood.liars();
+    private DatagramTamperer.@Nullable Snapshot liars() {
+        return tamperer == null ? null : tamperer.snapshot();
     }
 
-    /** Takes up what another shard of the same agents had between two intervals. */
-    void take(ShardImage image) {
-        System.arraycopy(image.lives(), 0, lives, 0, lives.length);
+    /** Restores the state of a shard with the same agents. */
+    void restore(ShardSnapshot image) {
+        System.arraycopy(image.generations(), 0, generations, 0, generations.length);
         System.arraycopy(image.running(), 0, running, 0, running.length);
         System.arraycopy(image.sent(), 0, sent, 0, sent.length);
         System.arraycopy(image.payloads(), 0, payloads, 0, payloads.length);
-        tally = image.tally();
+        counters = image.counters();
         timers = image.timers();
-        still = image.still();
-        falsehood = image.liars() == null ? null : new FalseDatagrams(image.liars());
-        for (ShardImage.Mail mail : image.mail()) {
-            streams[mail.slot()][mail.target()] = new Stream(worker.pool, worker.shelf, mail);
+        pausedAgents = image.paused();
+        tamperer = image.liars() == null ? null : new DatagramTamperer(image.liars());
+        for (ShardSnapshot.QueueContents inFlight : image.inFlight()) {
+            queues[inFlight.slot()][inFlight.target()] = new DatagramQueue(worker.pool, worker.cache, inFlight);
         }
     }
 
-    /** Puts an agent at a place that has begun its life before. */
-    void take(int place, @Nullable Agent agent) {
-        agents[place] = agent;
+    /** Restores an agent that has already started. */
+    void restore(int local, @Nullable Agent agent) {
+        agents[local] = agent;
     }
 
     int first() {
@@ -140,11 +150,11 @@ final class Shard implements Host {
         return index;
     }
 
-    ShardTally tally() {
-        return tally;
+    ShardCounters counters() {
+        return counters;
     }
 
-    Timers timers() {
+    TimingWheel timers() {
         return timers;
     }
 
@@ -152,232 +162,226 @@ final class Shard implements Host {
         return worker;
     }
 
-    /** Takes the tools of the thread that is about to work here. */
+    /** Attaches the worker of the thread that is about to process this shard. */
     void lend(Worker next) {
         worker = next;
     }
 
-    /** Takes what all agents here share: working tools, and the signer of the agent at work. */
+    /** Sets what the shard's agents share: a toolkit, and a signer that signs for the current agent. */
     void equip(Toolkit toolkit, Signer each) {
         tools = toolkit;
         signer = each;
     }
 
     Toolkit tools() {
-        return Objects.requireNonNull(tools, "a shard without tools");
+        return Objects.requireNonNull(tools, "shard has no toolkit");
     }
 
     Signer signer() {
-        return Objects.requireNonNull(signer, "a shard without a signer");
+        return Objects.requireNonNull(signer, "shard has no signer");
     }
 
-    // --- its agents ------------------------------------------------------------------------------------------------
+    // --- agents -----------------------------------------------------------------------------------------------------
 
-    /** Returns the agent at a place, running or not, or null before its first life. */
+    /** Returns an agent, running or not, or null if it has never started. */
     @Nullable
-    Agent agent(int place) {
-        return agents[place];
+    Agent agent(int local) {
+        return agents[local];
     }
 
-    int life(int place) {
-        return lives[place] & 0xFF;
+    boolean running(int local) {
+        return running[local];
     }
 
-    boolean running(int place) {
-        return running[place];
-    }
-
-    /** Begins a new life at a place. Timers of an earlier life are void. */
-    void settle(int place, Agent agent) {
-        if (still != null) {
-            still.release(place, waiting -> {}); // it waited for the life before
+    /** Installs a new agent in the next generation, which invalidates its predecessor's timers. */
+    void install(int local, Agent agent) {
+        if (pausedAgents != null) {
+            pausedAgents.release(local, waiting -> {}); // discard the predecessor's buffered inputs
         }
-        agents[place] = agent;
-        lives[place]++;
-        running[place] = true;
+        agents[local] = agent;
+        generations[local]++;
+        running[local] = true;
     }
 
-    void stop(int place) {
-        running[place] = false;
+    void stop(int local) {
+        running[local] = false;
     }
 
-    /** Returns how many datagrams the agent at a place has sent so far. */
-    int sent(int place) {
-        return sent[place];
+    /** Returns how many datagrams an agent has sent so far. */
+    int sent(int local) {
+        return sent[local];
     }
 
-    /** Returns how many datagrams with entries the agent at a place has sent so far. */
-    int payloads(int place) {
-        return payloads[place];
+    /** Returns how many datagrams with entries an agent has sent so far. */
+    int payloads(int local) {
+        return payloads[local];
     }
 
-    /** Lets a command act on an agent at a time. */
-    void act(int place, long now, Consumer<Agent> deed) {
-        Agent agent = agents[place];
-        if (agent != null && running[place] && !halted(place)) {
-            begin(place, now);
-            tally.commands++;
-            deed.accept(agent);
+    /** Runs a command on an agent, unless it is stopped or paused. */
+    void execute(int local, long now, Consumer<Agent> command) {
+        Agent agent = agents[local];
+        if (agent != null && running[local] && !paused(local)) {
+            select(local, now);
+            counters.commands++;
+            command.accept(agent);
         }
     }
 
-    /** Returns the index in the swarm of the agent at work. */
+    /** Returns the swarm-wide index of the current agent. */
     int current() {
         return first + current;
     }
 
-    /** Returns how many datagrams the agent at work has sent before. */
+    /** Returns how many datagrams the current agent has sent so far. */
     int sequence() {
         return sent[current];
     }
 
-    /** Returns the time of the input at work. */
+    /** Returns the time of the current input. */
     long nowNanos() {
         return nowNanos;
     }
 
-    private void begin(int place, long now) {
-        current = place;
+    private void select(int local, long now) {
+        current = local;
         nowNanos = now;
     }
 
-    // --- what happens to them --------------------------------------------------------------------------------------
+    // --- inputs -----------------------------------------------------------------------------------------------------
 
-    /** Notes a timer of the agent at work, for a step. */
-    void await(long step, long token, int timeNanos) {
+    /** Schedules a timer of the current agent in the given step. */
+    void addTimer(long step, long token, int timeNanos) {
         timers.add(step, timerAgent(), token, timeNanos);
     }
 
-    /** Returns the agent at work as its timers name it: by its place and its life. */
+    /** Returns the current agent's timer handle, which packs its generation and local index. */
     int timerAgent() {
-        return (lives[current] & 0xFF) << LIFE_SHIFT | current;
+        return (generations[current] & 0xFF) << GENERATION_SHIFT | current;
     }
 
-    /** Returns the timers of the agent at work that are due in this step. */
+    /** Returns the current agent's timers that are due in this step. */
     PendingTimers pending() {
         return pending;
     }
 
-    /** Returns the place of the agent that a timer belongs to. */
-    static int placeOf(int timerAgent) {
-        return timerAgent & PLACE_MASK;
+    /** Returns the local index in a timer handle. */
+    static int localIndex(int timerAgent) {
+        return timerAgent & LOCAL_MASK;
     }
 
-    /** Fires a timer, unless the life that asked for it is over. */
+    /** Fires a timer, unless its agent has stopped or restarted since. */
     void fire(int timerAgent, long token, long now) {
-        int place = placeOf(timerAgent);
-        Agent agent = agents[place];
-        if (still != null && still.keeps(place, timerAgent, token)) {
+        int local = localIndex(timerAgent);
+        Agent agent = agents[local];
+        if (pausedAgents != null && pausedAgents.buffer(local, timerAgent, token)) {
             return;
         }
-        if (agent != null && running[place] && (lives[place] & 0xFF) == timerAgent >>> LIFE_SHIFT) {
-            begin(place, now);
-            tally.timer(first + place, token, now);
+        if (agent != null && running[local] && (generations[local] & 0xFF) == timerAgent >>> GENERATION_SHIFT) {
+            select(local, now);
+            counters.timer(first + local, token, now);
             agent.fire(now, token);
         }
     }
 
-    /** Gathers and sorts the datagrams that all shards hold for this one in a slot. Returns false if there are none. */
+    /** Collects and sorts the datagrams that all shards have queued for this one in a slot. Returns false if none. */
     boolean gather(Shard[] shards, int slot) {
         ShardInbox inbox = worker.inbox;
         for (Shard source : shards) {
-            Stream stream = source.streams[slot][index];
-            if (stream != null && !stream.isEmpty()) {
-                inbox.gather(stream);
+            DatagramQueue queue = source.queues[slot][index];
+            if (queue != null && !queue.isEmpty()) {
+                inbox.gather(queue);
             }
         }
         if (inbox.size() > 0) {
-            tally.longestQueue = Math.max(tally.longestQueue, inbox.sort(agents.length));
+            inbox.sort(agents.length);
         }
         return inbox.size() > 0;
     }
 
-    /** Gives an agent one of the gathered datagrams. */
-    void deliver(int place, int record, long now) {
-        Agent agent = agents[place];
-        if (agent == null || !running[place]) {
-            tally.undelivered++;
+    /** Delivers one of the collected datagrams. */
+    void deliver(int local, int record, long now) {
+        Agent agent = agents[local];
+        if (agent == null || !running[local]) {
             return;
         }
         byte[] slab = worker.inbox.slab(record);
         int at = worker.inbox.at(record);
-        int sender = Stream.i32(slab, at + Stream.SENDER_AT);
-        int length = Stream.u16(slab, at + Stream.LENGTH_AT);
+        int sender = DatagramQueue.i32(slab, at + DatagramQueue.SENDER_AT);
+        int length = DatagramQueue.u16(slab, at + DatagramQueue.LENGTH_AT);
         long sentMillis = clocks == null ? Agent.UNTOLD : clocks.millis(sender, now);
-        if (still != null && still.holds(place)) {
-            int from = at + Stream.HEADER_BYTES;
-            boolean kept = still.keeps(place, sender, sentMillis, Arrays.copyOfRange(slab, from, from + length));
-            tally.undelivered += kept ? 0 : 1;
+        if (pausedAgents != null && pausedAgents.isPaused(local)) {
+            int from = at + DatagramQueue.HEADER_BYTES;
+            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOfRange(slab, from, from + length));
             return;
         }
-        receive(agent, place, sender, sentMillis, slab, at + Stream.HEADER_BYTES, length, now);
+        receive(agent, local, sender, sentMillis, slab, at + DatagramQueue.HEADER_BYTES, length, now);
     }
 
     private void receive(
-            Agent agent, int place, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
-        begin(place, now);
-        tally.datagram(first + place, sender, bytes, offset, length);
+            Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
+        select(local, now);
+        counters.datagram(first + local, sender, bytes, offset, length);
         if (datagrams != null) {
-            datagrams.received(first + place, length);
+            datagrams.received(first + local, length);
         }
         agent.receive(now, Population.address(sender), sentMillis, bytes, offset, length);
     }
 
-    // --- standing still --------------------------------------------------------------------------------------------
+    // --- faults -----------------------------------------------------------------------------------------------------
 
     /**
-     * Has the agent at a place do nothing until it resumes.
+     * Pauses an agent until it is resumed.
      *
-     * @param reachable whether datagrams wait for it, and are not lost
+     * @param reachable whether its datagrams are buffered rather than dropped
      */
-    void halt(int place, boolean reachable) {
-        still = still == null ? new Standstill() : still;
-        still.halt(place, reachable);
+    void pause(int local, boolean reachable) {
+        pausedAgents = pausedAgents == null ? new PausedAgents() : pausedAgents;
+        pausedAgents.pause(local, reachable);
     }
 
-    boolean halted(int place) {
-        return still != null && still.holds(place);
+    boolean paused(int local) {
+        return pausedAgents != null && pausedAgents.isPaused(local);
     }
 
-    boolean asleep(int place) {
-        return still != null && still.sleeps(place);
+    boolean suspended(int local) {
+        return pausedAgents != null && pausedAgents.isSuspended(local);
     }
 
     /**
-     * Lets the agent at a place go on, and gives it at once what waited for it.
+     * Resumes an agent and immediately delivers its buffered inputs.
      *
-     * @param awakening what its host does first
+     * @param onResume runs before the inputs are delivered
      */
-    void resume(int place, long now, Consumer<Agent> awakening) {
-        if (still != null && still.holds(place)) {
-            List<Standstill.Waiting> inputs = new ArrayList<>();
-            still.release(place, inputs::add);
-            act(place, now, awakening);
+    void resume(int local, long now, Consumer<Agent> onResume) {
+        if (pausedAgents != null && pausedAgents.isPaused(local)) {
+            List<PausedAgents.Waiting> inputs = new ArrayList<>();
+            pausedAgents.release(local, inputs::add);
+            execute(local, now, onResume);
             inputs.forEach(waiting -> {
                 Bytes datagram = waiting.datagram();
-                Agent agent = agents[place];
+                Agent agent = agents[local];
                 if (datagram == null) {
                     fire(waiting.timerAgent(), waiting.token(), now);
-                } else if (agent != null && running[place]) {
+                } else if (agent != null && running[local]) {
                     byte[] bytes = datagram.toArray();
-                    receive(agent, place, waiting.sender(), waiting.sentMillis(), bytes, 0, bytes.length, now);
+                    receive(agent, local, waiting.sender(), waiting.sentMillis(), bytes, 0, bytes.length, now);
                 }
             });
         }
     }
 
-    /** Has the agent at a place lie from now on, or no longer. */
-    void lie(int place, boolean lies, long seed) {
-        falsehood = falsehood == null ? new FalseDatagrams(FalseDatagrams.Liars.none(seed)) : falsehood;
-        falsehood.lie(place, lies);
+    /** Makes an agent Byzantine, or honest again. */
+    void setByzantine(int local, boolean lies, long seed) {
+        tamperer = tamperer == null ? new DatagramTamperer(DatagramTamperer.Snapshot.none(seed)) : tamperer;
+        tamperer.setByzantine(local, lies);
     }
 
-    /** Returns how many lies the agents here have told. */
-    long lies() {
-        return falsehood == null ? 0 : falsehood.told();
+    /** Returns the number of forgeries that this shard's agents have sent. */
+    long forgeries() {
+        return tamperer == null ? 0 : tamperer.forgeries();
     }
 
-    // --- what they want --------------------------------------------------------------------------------------------
+    // --- outputs ----------------------------------------------------------------------------------------------------
 
     @Override
     public DatagramWriter lend(Address to) {
@@ -388,11 +392,11 @@ final class Shard implements Host {
     @Override
     public void send(Address to, DatagramWriter honest) {
         Agent sender = agents[current];
-        DatagramWriter datagram = falsehood != null && sender != null && falsehood.lies(current)
-                ? falsehood.instead(honest, sender, sent[current], nowNanos)
+        DatagramWriter datagram = tamperer != null && sender != null && tamperer.isByzantine(current)
+                ? tamperer.tamper(honest, sender, sent[current], nowNanos)
                 : honest;
-        tally.sent++;
-        tally.bytesSent += datagram.length();
+        counters.sent++;
+        counters.bytesSent += datagram.length();
         if (datagrams != null) {
             datagrams.sent(current(), datagram.length());
         }
@@ -402,37 +406,27 @@ final class Shard implements Host {
         }
         sent[current]++;
         payloads[current] += datagram.carriesEntries() ? 1 : 0;
-        tally.naming += datagram.namesEntries() ? 1 : 0;
+        counters.entryDatagrams += datagram.namesEntries() ? 1 : 0;
     }
 
-    /** Notes that the network loses a datagram of the agent at work. */
+    /** Records that the network dropped a datagram of the current agent. */
     void lose(int receiver) {
-        tally.lost++;
+        counters.lost++;
         if (datagrams != null) {
             datagrams.lost(current(), receiver, nowNanos);
         }
     }
 
-    /** Puts a datagram of the agent at work into a stream. */
+    /** Queues a datagram of the current agent for the receiver's shard. */
     void post(int slot, int receiver, int timeNanos, byte[] bytes, int offset, int length) {
         int target = layout.shardOf(receiver);
-        Stream stream = streams[slot][target];
-        if (stream == null) {
-            stream = new Stream(worker.pool);
-            streams[slot][target] = stream;
+        DatagramQueue queue = queues[slot][target];
+        if (queue == null) {
+            queue = new DatagramQueue(worker.pool);
+            queues[slot][target] = queue;
         }
-        int place = receiver - layout.first(target);
-        stream.append(worker.shelf, place, current(), timeNanos, bytes, offset, length);
-    }
-
-    /** Drops the empty streams of a slot. */
-    void trim(int slot) {
-        for (int i = 0; i < streams[slot].length; i++) {
-            Stream stream = streams[slot][i];
-            if (stream != null && stream.isEmpty()) {
-                streams[slot][i] = null;
-            }
-        }
+        int local = receiver - layout.first(target);
+        queue.append(worker.cache, local, current(), timeNanos, bytes, offset, length);
     }
 
     @Override
@@ -442,7 +436,7 @@ final class Shard implements Host {
 
     @Override
     public void observe(Event event) {
-        tally.events[EventKind.of(event).index()]++;
+        counters.events[EventKind.of(event).index()]++;
         sink.observe(current(), nowNanos, event);
     }
 
@@ -451,7 +445,7 @@ final class Shard implements Host {
         if (followsExchanges) {
             Host.super.answered(exchange, peer, agreement);
         } else {
-            tally.events[EventKind.DIGEST_ANSWERED.index()]++;
+            counters.events[EventKind.DIGEST_ANSWERED.index()]++;
         }
     }
 
@@ -460,7 +454,7 @@ final class Shard implements Host {
         if (followsExchanges) {
             Host.super.exchanged(exchange, peer, agreement, durationNanos);
         } else {
-            tally.events[EventKind.EXCHANGE_ENDED.index()]++;
+            counters.events[EventKind.EXCHANGE_ENDED.index()]++;
         }
     }
 }

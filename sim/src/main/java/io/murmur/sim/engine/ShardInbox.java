@@ -3,8 +3,8 @@ package io.murmur.sim.engine;
 import java.util.Arrays;
 
 /**
- * The datagrams that a shard receives in one step. They are ordered by receiver, then by time, by sender, and by
- * sequence. This is a counting sort by receiver in scratch space of one thread.
+ * The datagrams that a shard receives in one step, ordered by receiver, time, sender and sequence number. They are
+ * grouped by receiver with a counting sort in per-thread scratch space.
  */
 final class ShardInbox {
     private static final int LINE_BYTES = 64;
@@ -13,87 +13,85 @@ final class ShardInbox {
     private int[] chunks = new int[64];
     private int chunkCount;
     private int[] receivers = new int[1_024];
-    private long[] places = new long[1_024];
+    private long[] locations = new long[1_024];
     private long[] sorted = new long[1_024];
     private int[] starts = new int[64];
     private int size;
-    /** Whether the records came in the order of time and sender. Those of one wave do. */
+    /** Whether the records arrived in time and sender order, as those of one lockstep wave do. */
     private boolean ordered = true;
 
     private long lastOrder;
 
-    @SuppressWarnings("UnusedVariable") // the compiler would drop reads whose results go nowhere
-    private int kept;
+    @SuppressWarnings("UnusedVariable") // stops the JIT from eliminating the reads
+    private int blackhole;
 
     ShardInbox(ChunkPool pool) {
         this.pool = pool;
     }
 
-    /** Takes in a stream's records, and takes over its chunks. */
-    void gather(Stream stream) {
+    /** Adds a queue's records and takes ownership of its chunks. */
+    void gather(DatagramQueue queue) {
 
-        for (int i = 0; i < stream.chunks(); i++) {
+        for (int i = 0; i < queue.chunks(); i++) {
             if (chunkCount == chunks.length) {
                 chunks = Arrays.copyOf(chunks, 2 * chunkCount);
             }
-            chunks[chunkCount] = stream.chunk(i);
-            scan(chunks[chunkCount++], stream.bytes(i));
+            chunks[chunkCount] = queue.chunk(i);
+            scan(chunks[chunkCount++], queue.bytes(i));
         }
-        stream.clear();
+        queue.clear();
     }
 
     private void scan(int chunk, int bytes) {
         byte[] slab = pool.slab(chunk);
-        int at = ChunkPool.begin(chunk);
+        int at = ChunkPool.offset(chunk);
         int end = at + bytes;
         for (int line = at; line < end; line += LINE_BYTES) {
-            kept += slab[line]; // only a record tells where the next one is, so each would be waited for in turn
+            blackhole += slab[line]; // prefetch: each record locates the next, so cache misses would not overlap
         }
-        while (at + Stream.HEADER_BYTES <= end) {
-            int receiver = Stream.i32(slab, at);
-            if (receiver == Stream.END) {
+        while (at + DatagramQueue.HEADER_BYTES <= end) {
+            int receiver = DatagramQueue.i32(slab, at);
+            if (receiver == DatagramQueue.END) {
                 return;
             }
             if (size == receivers.length) {
                 receivers = Arrays.copyOf(receivers, 2 * size);
-                places = Arrays.copyOf(places, 2 * size);
+                locations = Arrays.copyOf(locations, 2 * size);
             }
-            long order = (long) Stream.i32(slab, at + Stream.TIME_AT) << 32 | Stream.i32(slab, at + Stream.SENDER_AT);
+            long order = (long) DatagramQueue.i32(slab, at + DatagramQueue.TIME_AT) << 32
+                    | DatagramQueue.i32(slab, at + DatagramQueue.SENDER_AT);
             ordered &= order >= lastOrder;
             lastOrder = order;
             receivers[size] = receiver;
-            places[size++] = (long) chunk << 32 | at;
-            at += Stream.HEADER_BYTES + Stream.u16(slab, at + Stream.LENGTH_AT);
+            locations[size++] = (long) chunk << 32 | at;
+            at += DatagramQueue.HEADER_BYTES + DatagramQueue.u16(slab, at + DatagramQueue.LENGTH_AT);
         }
     }
 
-    /** Sorts the gathered datagrams, for a shard of that many agents. Returns the most that one of them gets. */
-    int sort(int agents) {
+    /** Groups the datagrams by receiver, for a shard of {@code agents} agents. */
+    void sort(int agents) {
         if (starts.length < agents + 1) {
             starts = new int[agents + 1];
         }
         if (sorted.length < size) {
-            sorted = new long[places.length];
+            sorted = new long[locations.length];
         }
         Arrays.fill(starts, 0, agents + 1, 0);
         for (int i = 0; i < size; i++) {
             starts[receivers[i] + 1]++;
         }
-        int most = 0;
         for (int i = 0; i < agents; i++) {
-            most = Math.max(most, starts[i + 1]);
             starts[i + 1] += starts[i];
         }
         for (int i = 0; i < size; i++) {
-            sorted[starts[receivers[i]]++] = places[i];
+            sorted[starts[receivers[i]]++] = locations[i];
         }
-        // each start has moved to its end, which is the next one's start
+        // each start has advanced to the next receiver's start, so shift them back
         System.arraycopy(starts, 0, starts, 1, agents);
         starts[0] = 0;
-        return most;
     }
 
-    /** Holds no datagrams from now on, for a shard of that many agents. */
+    /** Removes all datagrams, for a shard of {@code agents} agents. */
     void clear(int agents) {
         if (starts.length < agents + 1) {
             starts = new int[agents + 1];
@@ -105,26 +103,26 @@ final class ShardInbox {
         return size;
     }
 
-    /** Returns the first record of a receiver. Its records end where those of the next receiver begin. */
+    /** Returns the index of a receiver's first record. Its records end where the next receiver's start. */
     int first(int receiver) {
         return starts[receiver];
     }
 
-    /** Returns the array that holds a record. */
+    /** Returns the slab that contains a record. */
     byte[] slab(int index) {
         return slab(sorted[index]);
     }
 
-    private byte[] slab(long place) {
-        return pool.slab((int) (place >>> 32));
+    private byte[] slab(long location) {
+        return pool.slab((int) (location >>> 32));
     }
 
-    /** Returns where a record begins in its array. */
+    /** Returns a record's offset in its slab. */
     int at(int index) {
         return (int) sorted[index];
     }
 
-    /** Reads the beginning of some records, so that the processor fetches them. The result means nothing. */
+    /** Touches a range of records to load them into the CPU cache. The result is meaningless. */
     int prefetch(int from, int to) {
         int sum = 0;
         for (int i = from; i < to; i++) {
@@ -134,7 +132,7 @@ final class ShardInbox {
         return sum;
     }
 
-    /** Orders the records of one receiver by time, then by sender. Records of one sender keep their order. */
+    /** Sorts one receiver's records by time, then sender. The sort is stable. */
     void sortByTime(int receiver) {
         if (ordered) {
             return;
@@ -150,25 +148,27 @@ final class ShardInbox {
         }
     }
 
-    private boolean isAfter(long place, long other) {
-        int time = field(place, Stream.TIME_AT);
-        int otherTime = field(other, Stream.TIME_AT);
-        return time != otherTime ? time > otherTime : field(place, Stream.SENDER_AT) > field(other, Stream.SENDER_AT);
+    private boolean isAfter(long location, long other) {
+        int time = field(location, DatagramQueue.TIME_AT);
+        int otherTime = field(other, DatagramQueue.TIME_AT);
+        return time != otherTime
+                ? time > otherTime
+                : field(location, DatagramQueue.SENDER_AT) > field(other, DatagramQueue.SENDER_AT);
     }
 
-    private int field(long place, int at) {
-        return Stream.i32(slab(place), (int) place + at);
+    private int field(long location, int at) {
+        return DatagramQueue.i32(slab(location), (int) location + at);
     }
 
-    /** Returns the time of a record, in nanoseconds from the beginning of the step. */
+    /** Returns a record's time, in nanoseconds from the start of the step. */
     int time(int index) {
-        return field(sorted[index], Stream.TIME_AT);
+        return field(sorted[index], DatagramQueue.TIME_AT);
     }
 
-    /** Forgets everything, and returns the chunks. */
-    void release(ChunkPool.Shelf shelf) {
+    /** Empties the inbox and releases its chunks. */
+    void release(ChunkPool.LocalCache cache) {
         for (int i = 0; i < chunkCount; i++) {
-            shelf.give(chunks[i]);
+            cache.release(chunks[i]);
         }
         chunkCount = 0;
         size = 0;

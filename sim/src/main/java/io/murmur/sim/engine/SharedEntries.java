@@ -10,25 +10,25 @@ import io.murmur.protocol.wire.EntryDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises the bytes of entries that were seen before, so that each entry is hashed once and not once for each copy.
- * Each shard has a small table in front of a memory that all shards share.
+ * Caches decoded entries, so that an entry is hashed once rather than once per copy. Each shard has a small
+ * direct-mapped table in front of a cache that all shards share.
  */
 final class SharedEntries implements EntryDecoder {
-    private static final int PLACES = 256;
+    private static final int SLOTS = 256;
 
-    private final Memory memory;
+    private final GlobalCache shared;
     private final Hasher hasher;
     private final Limits limits;
-    private final @Nullable Entry[] recent = new Entry[PLACES];
+    private final @Nullable Entry[] recent = new Entry[SLOTS];
 
-    SharedEntries(Memory memory, Hasher hasher, Limits limits) {
-        this.memory = memory;
+    SharedEntries(GlobalCache shared, Hasher hasher, Limits limits) {
+        this.shared = shared;
         this.hasher = hasher;
         this.limits = limits;
     }
 
-    /** The entries that all shards know. */
-    static final class Memory {
+    /** The cache that all shards share. */
+    static final class GlobalCache {
         private static final int ENTRIES_MAX = 262_144;
 
         private final Cache<Stamp, Entry> entries =
@@ -44,28 +44,28 @@ final class SharedEntries implements EntryDecoder {
         }
         long version = Entry.peekVersion(bytes, offset);
         long owner = Entry.peekOwner(bytes, offset);
-        int place = (int) (SplitMix64.mix(version ^ owner) >>> 56);
-        Entry known = recent[place];
+        int slot = (int) (SplitMix64.mix(version ^ owner) >>> 56);
+        Entry known = recent[slot];
         if (known != null && known.encodedAs(bytes, offset, length)) {
             return known;
         }
-        Memory.Stamp stamp = new Memory.Stamp(version, owner, length);
-        known = memory.entries.getIfPresent(stamp);
+        GlobalCache.Stamp stamp = new GlobalCache.Stamp(version, owner, length);
+        known = shared.entries.getIfPresent(stamp);
         if (known == null || !known.encodedAs(bytes, offset, length)) {
             known = compute(bytes, offset, length, stamp);
         }
         if (known != null) {
-            recent[place] = known;
+            recent[slot] = known;
         }
         return known;
     }
 
-    private @Nullable Entry compute(byte[] bytes, int offset, int length, Memory.Stamp stamp) {
+    private @Nullable Entry compute(byte[] bytes, int offset, int length, GlobalCache.Stamp stamp) {
         if (!(Entry.decode(bytes, offset, length, hasher, limits) instanceof Entry.Decoding.Decoded decoded)) {
             return null;
         }
         Entry entry = decoded.entry();
-        Entry first = memory.entries.asMap().putIfAbsent(stamp, entry);
+        Entry first = shared.entries.asMap().putIfAbsent(stamp, entry);
         return first != null && first.encodedAs(bytes, offset, length) ? first : entry;
     }
 }

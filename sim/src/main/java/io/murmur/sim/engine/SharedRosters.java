@@ -6,34 +6,34 @@ import io.murmur.protocol.roster.Roster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the latest changes of rosters, so that agents that learn the same share the result. A change may be forgotten for
- * another one, and threads may miss each other's. Then a roster is made twice, which costs time and changes nothing.
+ * Caches recent roster changes, so that agents that apply the same change share the result. The table is direct-mapped
+ * and unsynchronised: an eviction or a race builds a roster twice, which costs time but does not affect results.
  */
 final class SharedRosters {
-    private static final int PLACES_MIN = 4_096;
-    /** The members of a group learn the same within a round or two. So for several agents one place is enough. */
-    private static final int AGENTS_PER_PLACE = 8;
+    private static final int SLOTS_MIN = 4_096;
+    /** A group's members apply the same change within a round or two, so several agents can share a slot. */
+    private static final int AGENTS_PER_SLOT = 8;
 
     private final @Nullable Change[] recent;
 
-    /** A roster and a claim that changed it, by their marks, and the outcome. */
+    /** The marks of a roster and of a claim applied to it, and the resulting roster. */
     private record Change(long before, long claim, Roster after) {}
 
-    /** Makes a table for a swarm of so many agents. */
+    /** Creates a table sized for the swarm. */
     SharedRosters(int agents) {
-        recent = new Change[Math.max(PLACES_MIN, Integer.highestOneBit(agents / AGENTS_PER_PLACE + 1))];
+        recent = new Change[Math.max(SLOTS_MIN, Integer.highestOneBit(agents / AGENTS_PER_SLOT + 1))];
     }
 
     Roster apply(Roster before, Member claim) {
         long mark = before.mark();
         long claimed = claim.mark();
-        int place = (int) SplitMix64.mix(mark ^ claimed) & (recent.length - 1);
-        Change known = recent[place];
+        int slot = (int) SplitMix64.mix(mark ^ claimed) & (recent.length - 1);
+        Change known = recent[slot];
         if (known != null && known.before == mark && known.claim == claimed) {
             return known.after;
         }
         Roster after = before.with(claim);
-        recent[place] = new Change(mark, claimed, after);
+        recent[slot] = new Change(mark, claimed, after);
         return after;
     }
 }

@@ -14,42 +14,42 @@ import io.murmur.protocol.state.State;
 import java.util.List;
 
 /**
- * Lets agents that make the same transition share the resulting state, so that its hashes are computed once. Equal
- * states may differ only in what they remember of their past. An agent that came another way therefore gets a state of
- * its own around the same trie. So the outcome never depends on which agent came first.
+ * Caches state transitions, so that agents that make the same one share the result and its hashes. Equal states can
+ * differ in their history, so an agent with a different history gets its own state around the shared trie. The result
+ * therefore never depends on which agent ran first.
  */
 final class SharedTransitions implements Transitions {
-    private static final int STEPS_MAX = 65_536;
+    private static final int TRANSITIONS_MAX = 65_536;
 
-    private final Cache<Step, Taken> memory =
-            Caffeine.newBuilder().maximumSize(STEPS_MAX).build();
+    private final Cache<Key, Transition> cache =
+            Caffeine.newBuilder().maximumSize(TRANSITIONS_MAX).build();
 
-    /** The key of a transition: the content before, the new entries, and the watermark. */
-    private record Step(Hash before, Hash fresh, long watermark) {}
+    /** The cache key: the previous root, a digest of the new entries, and the watermark. */
+    private record Key(Hash before, Hash fresh, long watermark) {}
 
-    private record Taken(State before, State after) {}
+    private record Transition(State before, State after) {}
 
     private final SharedRosters rosters;
 
-    /** Remembers the steps of a swarm of so many agents. */
+    /** Creates caches sized for the swarm. */
     SharedTransitions(int agents) {
         rosters = new SharedRosters(agents);
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // equal states may have different pasts; only the very same has the same
+    @SuppressWarnings("ReferenceEquality") // equal states may have different histories
     public State apply(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
-        Step step = new Step(before.root(hasher), digest(fresh), theirWatermark);
-        Taken taken = memory.getIfPresent(step);
-        if (taken == null) {
+        Key key = new Key(before.root(hasher), digest(fresh), theirWatermark);
+        Transition cached = cache.getIfPresent(key);
+        if (cached == null) {
             State computed = before.apply(fresh, theirWatermark);
-            Taken mine = new Taken(before, computed);
-            taken = memory.asMap().putIfAbsent(step, mine);
-            if (taken == null || taken.before == before) {
-                return taken == null ? computed : taken.after;
+            Transition mine = new Transition(before, computed);
+            cached = cache.asMap().putIfAbsent(key, mine);
+            if (cached == null || cached.before == before) {
+                return cached == null ? computed : cached.after;
             }
         }
-        return taken.before == before ? taken.after : before.followedBy(taken.after);
+        return cached.before == before ? cached.after : before.followedBy(cached.after);
     }
 
     @Override
@@ -57,7 +57,7 @@ final class SharedTransitions implements Transitions {
         return rosters.apply(before, claim);
     }
 
-    /** Returns a digest of entries with their seals. No other hash covers seals, but agents pass them on. */
+    /** Digests entries including their seals, which no other hash covers but which agents forward. */
     private static Hash digest(List<Entry> fresh) {
         long a = fresh.size();
         long b = 1;

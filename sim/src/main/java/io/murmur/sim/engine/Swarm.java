@@ -26,11 +26,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All agents, and the commands that act on them between two intervals. One thread may call it. It has threads of its
- * own for the agents' work.
+ * A simulated swarm: its agents, and the commands and faults that can be applied to them between intervals. Not
+ * thread-safe. The agents run on the swarm's own worker pool.
  */
 public final class Swarm implements AutoCloseable {
-    /** The time at which every simulation begins, in nanoseconds since the Unix epoch: 2026-01-01T00:00:00Z. */
+    /** The start time of every simulation, 2026-01-01T00:00:00Z, in nanoseconds since the Unix epoch. */
     public static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
 
     private final Plan plan;
@@ -40,25 +40,23 @@ public final class Swarm implements AutoCloseable {
     private final ChunkPool chunks = new ChunkPool();
     private final WorkerPool workers;
     private final Timing timing;
-    private final Seals seals;
+    private final IdealSigner seals;
     private final AgentFactory factory;
     /** Null in a flat swarm. */
     private final @Nullable GroupLayout tree;
-    /** Null unless datagrams tell the time. */
+    /** Null unless datagrams are timestamped. */
     private @Nullable Clocks clocks;
 
     private NetworkConditions conditions;
-    private boolean whole = true;
-    private long disturbed;
-    /** The interval in which the scenario began. */
-    private long begun;
+    /** The interval in which the current scenario started. */
+    private long startRound;
 
-    /** Makes a swarm without agents. */
+    /** Creates a swarm without agents. */
     private Swarm(EventSink.Factory sinks, Plan plan) {
         this.plan = plan;
         conditions = plan.conditions();
         population = new Population(plan.seed(), plan.conditions().regions());
-        layout = new Shard.Layout(plan.places(), plan.shardSize());
+        layout = new Shard.Layout(plan.capacity(), plan.shardSize());
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
             case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions());
@@ -69,25 +67,23 @@ public final class Swarm implements AutoCloseable {
             EventSink sink = sinks.open(layout.first(i), layout.count(i));
             shards[i] = new Shard(layout, i, timing.slots(), timing, sink, workers.caller());
         }
-        timing.begin(shards, workers);
-        seals = new Seals(mix(plan.seed(), 0x5EA1));
+        timing.attach(shards, workers);
+        seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
         factory = new AgentFactory(plan, population, seals);
         factory.equip(shards);
         tree = plan.hierarchy() == null || plan.agents() == 0 ? null : GroupLayout.of(plan.agents());
     }
 
-    /** Makes and starts the agents. */
+    /** Creates a swarm and starts its initial agents. */
     public Swarm(Plan plan, EventSink.Factory sinks) {
         this(sinks, plan);
         populate();
     }
 
-    /**
-     * Takes up a swarm that {@link #write} has written. The plan must have the same places, timing, seed and shard size.
-     */
+    /** Restores a swarm saved by {@link #write}. The plan must have the same capacity, timing, seed and shard size. */
     public Swarm(Plan plan, EventSink.Factory sinks, ObjectGraph graph, Input from) {
         this(sinks, plan);
-        image().read(graph, from);
+        snapshot().read(graph, from);
     }
 
     private void populate() {
@@ -95,47 +91,47 @@ public final class Swarm implements AutoCloseable {
             return;
         }
         FormedTree formed = factory.formedTree();
-        Roster everybody = formed == null ? population.roster(0, plan.agents()) : Roster.empty();
+        Roster fullRoster = formed == null ? population.roster(0, plan.agents()) : Roster.empty();
         timing.command();
         workers.each(shard -> {
-            for (int place = 0; place < shard.count(); place++) {
-                int index = shard.first() + place;
+            for (int local = 0; local < shard.count(); local++) {
+                int index = shard.first() + local;
                 if (index < plan.agents()) {
-                    Roster roster = formed == null ? everybody : formed.roster(index);
+                    Roster roster = formed == null ? fullRoster : formed.roster(index);
                     Extension.Factory extension =
                             formed == null ? Extension.Factory.NONE : formed.of(index, factory.store(shard));
-                    shard.settle(place, factory.first(shard, index, roster, extension));
-                    shard.act(place, nowNanos(), agent -> agent.start(nowNanos(), SeedList.of(List.of())));
+                    shard.install(local, factory.first(shard, index, roster, extension));
+                    shard.execute(local, nowNanos(), agent -> agent.start(nowNanos(), SeedList.of(List.of())));
                 }
             }
         });
     }
 
-    // --- what can be done to an agent ------------------------------------------------------------------------------
+    // --- commands and faults ----------------------------------------------------------------------------------------
 
-    /** Lets an agent write a value. Returns null if it does not run. */
+    /** Writes a value at an agent. Returns null if the agent is stopped or paused. */
     public @Nullable Outcome put(int index, byte[] key, byte[] value) {
         Outcome[] outcome = new Outcome[1];
         command(index, agent -> outcome[0] = agent.put(nowNanos(), key, value, Scope.SWARM));
         return outcome[0];
     }
 
-    /** Lets an agent write a value that may end by itself. Returns null if it does not run. */
+    /** Writes a value that may expire. Returns null if the agent is stopped or paused. */
     public @Nullable Outcome write(int index, EntryDraft draft) {
         Outcome[] outcome = new Outcome[1];
         command(index, agent -> outcome[0] = agent.write(nowNanos(), draft, null));
         return outcome[0];
     }
 
-    /** Lets an agent delete a key. Returns null if it does not run. */
+    /** Deletes a key at an agent. Returns null if the agent is stopped or paused. */
     public @Nullable Outcome delete(int index, byte[] key) {
         Outcome[] outcome = new Outcome[1];
         command(index, agent -> outcome[0] = agent.delete(nowNanos(), key, Scope.SWARM));
         return outcome[0];
     }
 
-    /** Tells an agent its seeds, in place of those that it knows. */
-    public void tell(int index, List<Integer> seeds) {
+    /** Replaces an agent's seeds. */
+    public void setSeeds(int index, List<Integer> seeds) {
         command(
                 index,
                 agent -> agent.seeds(
@@ -143,120 +139,112 @@ public final class Swarm implements AutoCloseable {
                         SeedList.of(seeds.stream().map(Population::address).toList())));
     }
 
-    /** Lets an agent leave gracefully. */
+    /** Makes an agent leave gracefully. */
     public void leave(int index) {
         command(index, agent -> agent.leave(nowNanos()));
     }
 
-    /** Has all datagrams tell what their sender's wall clock shows. */
-    public void tellTime() {
+    /** Timestamps all datagrams with their sender's wall clock from now on. */
+    public void enableTimestamps() {
         Clocks all = new Clocks(places());
         clocks = all;
         for (Shard shard : shards) {
-            shard.tell(all);
+            shard.setClocks(all);
         }
     }
 
-    /**
-     * Sets the wall clock of an agent's machine so far ahead of true time. This has an effect only if datagrams tell
-     * the time.
-     */
-    public void clock(int index, long aheadNanos) {
-        Objects.requireNonNull(clocks, "nobody tells the time").set(index, aheadNanos);
+    /** Sets the offset of an agent's wall clock from true time. Call {@link #enableTimestamps} first. */
+    public void setClockOffset(int index, long aheadNanos) {
+        Objects.requireNonNull(clocks, "timestamps are not enabled").set(index, aheadNanos);
         command(index, agent -> agent.clock(nowNanos(), 0, aheadNanos));
     }
 
     /**
-     * Has an agent stand still until it resumes: nothing happens to it, and it does nothing.
+     * Pauses an agent until it is resumed.
      *
-     * @param reachable whether datagrams wait for it, as if its machine were busy; otherwise they are lost, as if it slept
+     * @param reachable true to buffer its datagrams, as on a busy machine; false to drop them, as on a suspended one
      */
-    public void halt(int index, boolean reachable) {
-        shardOf(index).halt(placeOf(index), reachable);
+    public void pause(int index, boolean reachable) {
+        shardOf(index).pause(localIndex(index), reachable);
     }
 
-    /** Returns whether an agent stands still. */
-    public boolean halted(int index) {
-        return shardOf(index).halted(placeOf(index));
+    /** Returns whether an agent is paused. */
+    public boolean paused(int index) {
+        return shardOf(index).paused(localIndex(index));
     }
 
-    /** Returns whether an agent's machine sleeps. */
-    public boolean asleep(int index) {
-        return shardOf(index).asleep(placeOf(index));
+    /** Returns whether an agent's machine is suspended. */
+    public boolean suspended(int index) {
+        return shardOf(index).suspended(localIndex(index));
     }
 
     /**
-     * Lets an agent go on that stood still.
+     * Resumes a paused agent.
      *
-     * @param sleptNanos how long its machine slept, or 0
+     * @param sleptNanos how long its machine was suspended, or 0
      */
     public void resume(int index, long sleptNanos) {
-        disturbed = rounds();
         timing.command();
         Shard shard = shardOf(index);
         shard.lend(workers.caller());
-        shard.resume(placeOf(index), nowNanos(), agent -> {
+        shard.resume(localIndex(index), nowNanos(), agent -> {
             if (sleptNanos > 0 || clocks != null) {
                 agent.clock(nowNanos(), sleptNanos, clocks == null ? 0 : clocks.ahead(index));
             }
         });
     }
 
-    /** Has an agent lie from now on, or no longer. Its host then changes what the agent sends. */
-    public void lie(int index, boolean lies) {
-        shardOf(index).lie(placeOf(index), lies, mix(plan.seed(), 0x11E5));
+    /** Makes an agent Byzantine, so that its host tampers with what it sends, or honest again. */
+    public void setByzantine(int index, boolean lies) {
+        shardOf(index).setByzantine(localIndex(index), lies, mix(plan.seed(), 0x11E5));
     }
 
-    /** Returns how many lies agents have told. */
-    public long lies() {
-        return Arrays.stream(shards).mapToLong(Shard::lies).sum();
+    /** Returns the number of forgeries that Byzantine agents have sent. */
+    public long forgeries() {
+        return Arrays.stream(shards).mapToLong(Shard::forgeries).sum();
     }
 
-    /** Says whether an agent's disk is full. If it is, nothing is kept of the agent until it is no longer. */
-    public void disk(int index, boolean full) {
+    /** Fills or frees an agent's disk. Nothing is persisted while it is full. */
+    public void setDiskFull(int index, boolean full) {
         Agent agent = agent(index);
         if (agent != null) {
             factory.disk(index, agent, full, running(index));
         }
     }
 
-    /** Gives an agent a datagram that no agent sent. */
+    /** Delivers a datagram that no agent sent. */
     public void inject(int index, int allegedSender, byte[] bytes) {
         Address from = Population.address(allegedSender);
         command(index, agent -> agent.receive(nowNanos(), from, bytes, 0, bytes.length));
     }
 
-    /** Stops an agent without a farewell. */
+    /** Stops an agent without notifying its peers. */
     public void crash(int index) {
-        disturbed = rounds();
-        shardOf(index).stop(placeOf(index));
+        shardOf(index).stop(localIndex(index));
+    }
+
+    /** Starts an agent that knows only its seeds. A restarted agent retains only its incarnation and last version. */
+    public void start(int index, List<Integer> seeds) {
+        start(index, seeds, false);
     }
 
     /**
-     * Starts an agent that knows only seeds. If it ran before, its host has kept its incarnation and its last version,
-     * and nothing else.
-     */
-    public void enter(int index, List<Integer> seeds) {
-        enter(index, seeds, false);
-    }
-
-    /**
-     * Starts an agent as {@link #enter(int, List)} does.
+     * Starts an agent as {@link #start(int, List)} does.
      *
-     * @param kept whether its host also kept its entries, its members, its group and its elections
+     * @param kept whether it also retains its entries, members, group and election state
      */
-    public void enter(int index, List<Integer> seeds, boolean kept) {
+    public void start(int index, List<Integer> seeds, boolean kept) {
         Shard shard = shardOf(index);
-        Agent before = shard.agent(placeOf(index));
+        Agent before = shard.agent(localIndex(index));
         Agent resumed = kept ? before : null;
-        shard.settle(placeOf(index), factory.next(shard, index, before, kept));
+        shard.install(localIndex(index), factory.next(shard, index, before, kept));
         if (clocks != null) {
             clocks.set(index, 0);
         }
         List<Address> addresses = new ArrayList<>();
         seeds.forEach(seed -> addresses.add(Population.address(seed)));
         if (resumed != null) {
-            addresses.addAll(Memory.peers(resumed));
+            addresses.addAll(InMemoryElectionStore.peers(resumed));
         }
         List<Departure> dead = resumed == null ? List.of() : resumed.dead();
         command(index, agent -> {
@@ -265,39 +253,36 @@ public final class Swarm implements AutoCloseable {
         });
     }
 
-    /** Lets a command act on an agent, if it runs. */
-    void command(int index, Consumer<Agent> deed) {
-        disturbed = rounds();
+    /** Runs a command on an agent, unless it is stopped or paused. */
+    void command(int index, Consumer<Agent> command) {
         timing.command();
         Shard shard = shardOf(index);
         shard.lend(workers.caller());
-        shard.act(placeOf(index), nowNanos(), deed);
+        shard.execute(localIndex(index), nowNanos(), command);
     }
 
     private Shard shardOf(int index) {
         return shards[layout.shardOf(index)];
     }
 
-    private int placeOf(int index) {
+    private int localIndex(int index) {
         return index % layout.shardSize();
     }
 
-    // --- time and network ------------------------------------------------------------------------------------------
+    // --- time and network -------------------------------------------------------------------------------------------
 
-    /** Finishes the exchanges that commands have begun, as far as they belong to the last interval. */
+    /** Completes the exchanges started by commands, as far as they belong to the previous interval. */
     public void settle() {
         timing.settle();
     }
 
-    /** Lets one gossip interval pass. */
+    /** Advances simulated time by one gossip interval. */
     public void advance() {
         timing.advance();
     }
 
     public void conditions(NetworkConditions next) {
-        disturbed = rounds();
         conditions = next;
-        whole = next.cuts().isEmpty();
         timing.conditions(next);
     }
 
@@ -305,31 +290,30 @@ public final class Swarm implements AutoCloseable {
         return timing.nowNanos();
     }
 
-    /** Returns how many gossip intervals have passed since the scenario began. */
+    /** Returns the number of gossip intervals since the current scenario started. */
     public long rounds() {
-        return timing.rounds() - begun;
+        return timing.rounds() - startRound;
     }
 
-    /** Returns how many gossip intervals have passed since the swarm began. */
+    /** Returns the number of gossip intervals since the swarm was created. */
     public long age() {
         return timing.rounds();
     }
 
-    /** Counts intervals from now on, for another scenario that begins. */
-    public void begin() {
-        begun = timing.rounds();
-        disturbed = 0;
+    /** Restarts the round count for a new scenario. */
+    public void startScenario() {
+        startRound = timing.rounds();
     }
 
     private long intervalNanos() {
         return plan.settings().gossip().intervalNanos();
     }
 
-    // --- what is to be seen ----------------------------------------------------------------------------------------
+    // --- inspection -------------------------------------------------------------------------------------------------
 
-    /** Returns the number of places for agents. */
+    /** Returns the maximum number of agents. */
     public int places() {
-        return plan.places();
+        return plan.capacity();
     }
 
     public Plan plan() {
@@ -340,21 +324,16 @@ public final class Swarm implements AutoCloseable {
         return population;
     }
 
-    /** Returns the agent with an index in its present or last life, or null before its first. */
+    /** Returns an agent, running or not, or null if it has never started. */
     public @Nullable Agent agent(int index) {
-        return shardOf(index).agent(placeOf(index));
+        return shardOf(index).agent(localIndex(index));
     }
 
     public boolean running(int index) {
-        return shardOf(index).running(placeOf(index));
+        return shardOf(index).running(localIndex(index));
     }
 
-    /** Returns how many lives the agent with an index has begun, modulo 256. */
-    public int life(int index) {
-        return shardOf(index).life(placeOf(index));
-    }
-
-    /** Returns the first leaders of a tree's groups. There are none in a flat swarm. */
+    /** Returns the initial group leaders, or an empty list for a flat swarm. */
     public List<Integer> leaders() {
         GroupLayout formed = tree;
         return formed == null
@@ -362,10 +341,7 @@ public final class Swarm implements AutoCloseable {
                 : IntStream.range(0, formed.groups()).map(formed::first).boxed().toList();
     }
 
-    /**
-     * Returns the zones of a tree, each of neighbouring agents. They are the units of level 1, or tenths of the groups
-     * if there is only one unit.
-     */
+    /** Returns a tree's zones as ranges of agents: its level-1 units or, if there is only one, tenths of its groups. */
     public List<ZoneRange> zones() {
         GroupLayout formed = tree;
         return formed == null
@@ -376,52 +352,30 @@ public final class Swarm implements AutoCloseable {
                         .toList();
     }
 
-    /** Returns whether the network is free of partitions. */
-    public boolean whole() {
-        return whole;
-    }
-
-    /** Returns the round in which a command or a fault last acted on an agent or on the network. */
-    public long disturbed() {
-        return disturbed;
-    }
-
-    /** Returns the longest queue of any step: datagrams that waited for one agent, or timers per agent in a shard. */
-    public long longestQueue() {
-        long longest = 0;
-        for (Shard shard : shards) {
-            longest = Math.max(longest, shard.tally().longestQueue);
-            longest = Math.max(longest, shard.timers().size() / shard.count());
-        }
-        return longest;
-    }
-
     /** Returns how many datagrams an agent has sent so far. */
     public int sent(int index) {
-        return shardOf(index).sent(placeOf(index));
+        return shardOf(index).sent(localIndex(index));
     }
 
     /** Returns how many datagrams with entries an agent has sent so far. */
     public int payloads(int index) {
-        return shardOf(index).payloads(placeOf(index));
+        return shardOf(index).payloads(localIndex(index));
     }
 
-    /** Returns whether an entry is sealed by the owner that it names. */
+    /** Returns whether an entry carries a valid seal of its owner. */
     public boolean genuine(Entry entry) {
         return seals.genuine(entry);
     }
 
     public Figures figures() {
-        ShardTally sum = new ShardTally();
+        ShardCounters sum = new ShardCounters();
         for (Shard shard : shards) {
-            sum.add(shard.tally());
+            sum.add(shard.counters());
         }
         return new Figures(sum, chunks.bytes(), workers.cpuNanos());
     }
 
-    /**
-     * Returns a fingerprint of the whole run up to now: of every input of every agent, and of what each agent holds.
-     */
+    /** Returns the run hash so far: a fingerprint of every agent's inputs and current state. */
     public long hash() {
         long[] sums = new long[shards.length];
         workers.each(shard -> sums[shard.index()] = fingerprint(shard));
@@ -434,52 +388,48 @@ public final class Swarm implements AutoCloseable {
     }
 
     private static long fingerprint(Shard shard) {
-        long sum = shard.tally().fingerprint();
-        for (int place = 0; place < shard.count(); place++) {
-            Agent agent = shard.agent(place);
+        long sum = shard.counters().fingerprint();
+        for (int local = 0; local < shard.count(); local++) {
+            Agent agent = shard.agent(local);
             if (agent != null) {
                 long held = mix(agent.state().root().prefix(), agent.roster().digest(), agent.lastVersion());
-                sum += mix(shard.first() + place, held, shard.sent(place));
+                sum += mix(shard.first() + local, held, shard.sent(local));
             }
         }
         return sum;
     }
 
-    /** Begins the objects of a swarm that is to be written or read, with what is around it. */
+    /** Creates an object graph for saving or restoring a swarm and its run. */
     public static ObjectGraph graph() {
-        return new ObjectGraph(SwarmImage::isPart);
+        return new ObjectGraph(SwarmSnapshot::isPart);
     }
 
-    /** Writes the agents between two intervals, with all that is under way between them. */
+    /** Saves the agents and all datagrams in flight. Must be called between intervals. */
     public void write(ObjectGraph graph, Output to) {
-        image().write(graph, to);
+        snapshot().write(graph, to);
     }
 
-    private SwarmImage image() {
-        return new SwarmImage(this, shards, timing, factory);
+    private SwarmSnapshot snapshot() {
+        return new SwarmSnapshot(this, shards, timing, factory);
     }
 
-    /** What is to be kept of the swarm beside its shards. */
-    record Course(
+    /** The checkpointed state that belongs to no shard. */
+    record Globals(
             NetworkConditions conditions,
-            boolean whole,
-            long disturbed,
-            long begun,
+            long startRound,
             @Nullable Clocks clocks) {}
 
-    Course course() {
-        return new Course(conditions, whole, disturbed, begun, clocks);
+    Globals globals() {
+        return new Globals(conditions, startRound, clocks);
     }
 
-    void course(Course kept) {
+    void globals(Globals kept) {
         conditions = kept.conditions;
         timing.conditions(conditions);
-        whole = kept.whole;
-        disturbed = kept.disturbed;
-        begun = kept.begun;
+        startRound = kept.startRound;
         clocks = kept.clocks;
         for (Shard shard : shards) {
-            shard.tell(kept.clocks);
+            shard.setClocks(kept.clocks);
         }
     }
 

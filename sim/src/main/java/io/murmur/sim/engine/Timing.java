@@ -3,41 +3,41 @@ package io.murmur.sim.engine;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.NetworkConditions;
 
-/** A model of time. It decides when a datagram arrives and a timer fires, and how time goes on. */
+/** A time model. It advances simulated time and decides when datagrams arrive and timers fire. */
 interface Timing {
-    /** Returns how many slots of streams each shard needs. */
+    /** Returns the number of delivery slots that each shard needs. */
     int slots();
 
-    /** Takes the shards and the threads that work on them. This is called once. */
-    void begin(Shard[] shards, WorkerPool workers);
+    /** Sets the shards and their worker pool. Called once. */
+    void attach(Shard[] shards, WorkerPool workers);
 
-    /** Sets what the network does from now on. */
+    /** Sets the network conditions from now on. */
     void conditions(NetworkConditions conditions);
 
-    /** Is called when a command is about to act on an agent, between two intervals. */
+    /** Called between intervals, before a command runs on an agent. */
     void command();
 
-    /** Sends a datagram of the shard's agent at work to the agent with an index. */
+    /** Sends a datagram from the shard's current agent. */
     void send(Shard from, int receiver, DatagramWriter datagram);
 
-    /** Plans a timer of the shard's agent at work. */
+    /** Schedules a timer for the shard's current agent. */
     void schedule(Shard of, long delayNanos, long token);
 
-    /** Returns the time, in nanoseconds since the Unix epoch. */
+    /** Returns the simulated time, in nanoseconds since the Unix epoch. */
     long nowNanos();
 
-    /** Finishes the exchanges that commands have begun, as far as they belong to the last interval. */
+    /** Completes the exchanges started by commands, as far as they belong to the previous interval. */
     default void settle() {}
 
-    /** Lets one gossip interval pass. */
+    /** Advances simulated time by one gossip interval. */
     void advance();
 
-    /** Returns what there is to remember of the time between two intervals. */
-    long[] mark();
+    /** Returns this model's state between intervals, for a checkpoint. */
+    long[] snapshot();
 
-    /** Goes on from what another one has remembered. */
-    void resume(long[] mark);
+    /** Restores the state returned by {@link #snapshot}. */
+    void restore(long[] mark);
 
-    /** Returns how many intervals have passed. */
+    /** Returns the number of elapsed intervals. */
     long rounds();
 }

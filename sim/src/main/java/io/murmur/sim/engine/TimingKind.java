@@ -1,9 +1,9 @@
 package io.murmur.sim.engine;
 
-/** The models of time. */
+/** The time models. */
 public enum TimingKind {
     /** Synchronous rounds. */
     LOCKSTEP,
-    /** Datagrams take time, and the agents' timers are not synchronised. */
+    /** Continuous time: datagrams have latency, and the agents' timers are not synchronised. */
     NETWORK
 }

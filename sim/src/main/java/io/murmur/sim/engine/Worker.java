@@ -1,16 +1,16 @@
 package io.murmur.sim.engine;
 
-/** The working space of one thread: its stock of chunks, and the tables in which it sorts what is due. */
+/** One thread's scratch space: its cache of free chunks, and its tables for sorting datagrams and timers. */
 final class Worker {
     final ChunkPool pool;
-    final ChunkPool.Shelf shelf;
+    final ChunkPool.LocalCache cache;
     final ShardInbox inbox;
-    final Agenda agenda = new Agenda();
+    final DueTimers agenda = new DueTimers();
     final Prefetcher prefetcher = new Prefetcher();
 
     Worker(ChunkPool pool) {
         this.pool = pool;
-        shelf = new ChunkPool.Shelf(pool);
+        cache = new ChunkPool.LocalCache(pool);
         inbox = new ShardInbox(pool);
     }
 }

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed number of platform threads that work through the shards together. The caller is one of them. A step ends at a
- * barrier. Threads spin there for a moment before they park, since the next step often begins within
- * microseconds. A parked thread leaves its core to the compiler, and to other programs.
+ * A fixed pool of platform threads, including the caller's, that process the shards in parallel. Each step ends at a
+ * barrier. Threads spin there briefly, since the next step often starts within microseconds, and then park to free
+ * their cores for the JIT and other processes.
  */
 final class WorkerPool implements AutoCloseable {
     private static final int SPINS = 2_000;
@@ -46,7 +46,7 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /** Lets the threads work on every shard, and returns when all is done. */
+    /** Runs a task on every shard and waits for all to finish. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the caller's thread writes it
     void each(Consumer<Shard> work) {
         task = work;
@@ -55,17 +55,17 @@ final class WorkerPool implements AutoCloseable {
         caller = Thread.currentThread();
         step++;
         wake();
-        labour(workers[0]);
+        processShards(workers[0]);
         for (int spins = 0; busy.get() > 0; spins++) {
             pause(spins);
         }
-        Throwable broken = failure;
-        if (broken != null) {
-            throw new IllegalStateException("a shard failed", broken);
+        Throwable thrown = failure;
+        if (thrown != null) {
+            throw new IllegalStateException("a shard failed", thrown);
         }
     }
 
-    /** Returns the worker of the caller's own thread, for work between two steps. */
+    /** Returns the calling thread's worker, for work between steps. */
     Worker caller() {
         return workers[0];
     }
@@ -78,7 +78,7 @@ final class WorkerPool implements AutoCloseable {
             }
             if (!closed) {
                 done = step;
-                labour(worker);
+                processShards(worker);
                 if (busy.decrementAndGet() == 0) {
                     LockSupport.unpark(caller);
                 }
@@ -86,15 +86,15 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
-    private void labour(Worker worker) {
+    private void processShards(Worker worker) {
         Consumer<Shard> work = task;
         try {
             for (int i = next.getAndIncrement(); i < shards.length; i = next.getAndIncrement()) {
                 shards[i].lend(worker);
                 work.accept(shards[i]);
             }
-        } catch (RuntimeException | Error broken) {
-            failure = broken;
+        } catch (RuntimeException | Error thrown) {
+            failure = thrown;
         }
     }
 
@@ -112,7 +112,7 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /** Returns the CPU time that the workers have used so far, in nanoseconds. Their spinning counts. */
+    /** Returns the workers' total CPU time in nanoseconds, including spinning. */
     long cpuNanos() {
         long sum = THREADS.getCurrentThreadCpuTime();
         for (Thread thread : threads) {

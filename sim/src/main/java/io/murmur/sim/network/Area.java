@@ -5,22 +5,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Some regions of the world, or all of it.
+ * A set of regions.
  *
  * @param world all regions
- * @param chosen the numbers of those that belong to the area; empty for the whole world
+ * @param chosen the indices of the regions in the area; empty for all of them
  */
 public record Area(Regions world, Set<Integer> chosen) {
     public Area {
         chosen = Set.copyOf(chosen);
     }
 
-    /** Returns the area of the regions with these names. Without names it is the whole world. */
+    /** Returns the area of the named regions, or of all regions if {@code names} is empty. */
     public static Area of(Regions world, List<String> names) {
         return new Area(world, names.stream().map(world.names()::indexOf).collect(Collectors.toSet()));
     }
 
-    /** Returns whether the area is the whole world. */
+    /** Returns whether the area is unrestricted. */
     public boolean isWorld() {
         return chosen.isEmpty();
     }

@@ -3,27 +3,27 @@ package io.murmur.sim.network;
 import io.murmur.protocol.random.SplitMix64;
 
 /**
- * A split of the swarm in two. Datagrams from one side to the other are lost. Those in the other direction are lost
- * too, unless the split is one-way.
+ * A network partition into a near and a far side. Datagrams from the near side to the far side are dropped, and so are
+ * those in the other direction unless the partition is one-way.
  */
 public sealed interface Cut {
     /** Returns whether an agent is on the near side. */
     boolean near(int agent);
 
-    /** Returns whether only datagrams from the near side to the far side are lost. */
+    /** Returns whether only datagrams from the near side to the far side are dropped. */
     boolean oneWay();
 
-    /** Returns whether a datagram does not arrive. */
+    /** Returns whether the partition drops a datagram. */
     default boolean severs(int sender, int receiver) {
         boolean from = near(sender);
         return from != near(receiver) && (from || !oneWay());
     }
 
     /**
-     * A split in which each agent may be on either side.
+     * A partition that assigns agents to sides at random.
      *
-     * @param salt decides which agents are on which side
-     * @param share the expected share of agents on the near side, 0..1
+     * @param salt the seed of the assignment
+     * @param share the expected fraction of agents on the near side, 0..1
      */
     record Random(long salt, double share, boolean oneWay) implements Cut {
         @Override
@@ -32,7 +32,7 @@ public sealed interface Cut {
         }
     }
 
-    /** A split whose near side is in an area. There a random one decides which agents are on it. */
+    /** A random partition whose near side is restricted to an area. */
     record Within(Area area, Random random) implements Cut {
         @Override
         public boolean near(int agent) {
@@ -45,7 +45,7 @@ public sealed interface Cut {
         }
     }
 
-    /** A split that cuts off one zone. */
+    /** A partition that isolates one zone. */
     record Off(ZoneRange zone) implements Cut {
         @Override
         public boolean near(int agent) {

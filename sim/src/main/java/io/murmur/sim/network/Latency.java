@@ -1,17 +1,17 @@
 package io.murmur.sim.network;
 
-/** The distribution of the time that a datagram takes, in nanoseconds. */
+/** A distribution of one-way datagram latency, in nanoseconds. */
 public sealed interface Latency {
-    /** Returns the time that a share of the datagrams does not exceed. It is at least {@link #leastNanos}. */
+    /** Returns the latency at a quantile. It is at least {@link #leastNanos}. */
     long quantileNanos(double share);
 
-    /** Returns the time of the fastest datagram, which is above 0. */
+    /** Returns the minimum latency, which is positive. */
     long leastNanos();
 
-    /** Returns the time of the slowest datagram. */
+    /** Returns the maximum latency. */
     long mostNanos();
 
-    /** All datagrams take the same time. */
+    /** A constant latency. */
     record Constant(long nanos) implements Latency {
         public Constant {
             requireOrder(1, nanos);
@@ -33,7 +33,7 @@ public sealed interface Latency {
         }
     }
 
-    /** All times between two bounds are equally likely. */
+    /** A uniform distribution between two bounds. */
     record Uniform(long leastNanos, long mostNanos) implements Latency {
         public Uniform {
             requireOrder(leastNanos, mostNanos);
@@ -46,8 +46,8 @@ public sealed interface Latency {
     }
 
     /**
-     * The logarithm of the time is normally distributed, as measurements of networks show. The median and the 99th
-     * percentile describe it. Times below a tenth of the median, or above ten times the 99th percentile, are cut off.
+     * A log-normal distribution, which matches measurements of real networks, given by its median and 99th percentile.
+     * Latencies are clamped to between a tenth of the median and ten times the 99th percentile.
      */
     record LogNormal(long medianNanos, long p99Nanos) implements Latency {
         private static final double NORMAL_P99 = 2.3263478740408408;

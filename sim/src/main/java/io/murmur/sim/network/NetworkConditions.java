@@ -9,16 +9,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What the network does to datagrams. The luck of a datagram is a function of the seed, its sender, and the number of
- * datagrams that the sender sent before. So the same run has the same luck, however it is computed.
+ * The network's loss, duplication, reordering, latency and partitions. A datagram's random bits depend only on the
+ * seed, its sender and the sender's sequence number, so a run is deterministic however it is scheduled.
  *
- * @param seed of all luck
- * @param loss the share of datagrams lost, 0..1
- * @param duplication the share that arrives twice, 0..1
- * @param reordering the share that is held up and overtaken, 0..1
- * @param latency how long a datagram takes within a region; counts only in continuous time
- * @param regions where the agents are
- * @param cuts splits of the swarm that are in force
+ * @param seed the seed of all randomness
+ * @param loss the fraction of datagrams dropped, 0..1
+ * @param duplication the fraction delivered twice, 0..1
+ * @param reordering the fraction delayed so that others overtake them, 0..1
+ * @param latency the latency within a region; applies only in continuous time
+ * @param regions the agents' regions
+ * @param cuts the active partitions
  */
 public record NetworkConditions(
         long seed,
@@ -48,12 +48,12 @@ public record NetworkConditions(
         }
     }
 
-    /** Returns a network without faults, which only takes its time. */
+    /** Returns a network with latency but no faults. */
     public static NetworkConditions calm(long seed, Latency latency) {
         return new NetworkConditions(seed, 0, 0, 0, latency, Regions.one(latency), List.of());
     }
 
-    /** Returns whether every datagram arrives once, and in its order. */
+    /** Returns whether every datagram arrives exactly once and is never delayed for reordering. */
     public boolean clear() {
         return loss == 0
                 && duplication == 0
@@ -62,41 +62,41 @@ public record NetworkConditions(
                 && regions.ways().lossMost() == 0;
     }
 
-    /** Returns the luck of one datagram. The methods below take it. */
+    /** Returns a datagram's random bits, which the methods below take. */
     public long luck(int sender, int sequence) {
         return mix(seed, sender, sequence);
     }
 
-    public boolean loses(long luck, int sender, int receiver) {
+    public boolean loses(long randomBits, int sender, int receiver) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).severs(sender, receiver)) {
                 return true;
             }
         }
-        if (loss > 0 && draw(luck, LOSS) < loss) {
+        if (loss > 0 && draw(randomBits, LOSS) < loss) {
             return true;
         }
         Way way = regions.way(sender, receiver);
-        return way != null && way.loss() > 0 && draw(luck, WAY_LOSS) < way.loss();
+        return way != null && way.loss() > 0 && draw(randomBits, WAY_LOSS) < way.loss();
     }
 
-    public boolean doubles(long luck) {
-        return duplication > 0 && draw(luck, DUPLICATION) < duplication;
+    public boolean doubles(long randomBits) {
+        return duplication > 0 && draw(randomBits, DUPLICATION) < duplication;
     }
 
-    /** Returns whether a datagram, or its copy, is held up. */
-    public boolean holdsUp(long luck, boolean copy) {
-        return reordering > 0 && draw(luck, copy ? REORDERING + COPY : REORDERING) < reordering;
+    /** Returns whether a datagram, or its duplicate, is delayed for reordering. */
+    public boolean delays(long randomBits, boolean copy) {
+        return reordering > 0 && draw(randomBits, copy ? REORDERING + COPY : REORDERING) < reordering;
     }
 
-    /** Returns how long a datagram, or its copy, takes. If it is held up, that is twice the longest time. */
-    public long latencyNanos(long luck, int sender, int receiver, boolean copy) {
-        Latency taken = taken(sender, receiver);
-        long way = taken.quantileNanos(draw(luck, copy ? WAY + COPY : WAY));
-        return holdsUp(luck, copy) ? way + taken.mostNanos() : way;
+    /** Returns the latency of a datagram or its duplicate. Reordering adds the link's maximum latency. */
+    public long latencyNanos(long randomBits, int sender, int receiver, boolean copy) {
+        Latency distribution = distribution(sender, receiver);
+        long way = distribution.quantileNanos(draw(randomBits, copy ? WAY + COPY : WAY));
+        return delays(randomBits, copy) ? way + distribution.mostNanos() : way;
     }
 
-    private Latency taken(int sender, int receiver) {
+    private Latency distribution(int sender, int receiver) {
         if (regions.near(sender, receiver)) {
             return latency;
         }
@@ -104,32 +104,32 @@ public record NetworkConditions(
         return way == null || way.latency() == null ? regions.between() : way.latency();
     }
 
-    /** Returns all latencies that there are. */
+    /** Returns every latency distribution in use. */
     private Stream<Latency> latencies() {
         return Stream.concat(
                 Stream.of(latency, regions.between()),
                 regions.ways().all().stream().map(Way::latency).filter(Objects::nonNull));
     }
 
-    /** Returns the time of the fastest datagram. */
+    /** Returns the minimum latency. */
     public long leastNanos() {
         return latencies().mapToLong(Latency::leastNanos).min().orElseThrow();
     }
 
-    /** Returns the time of the slowest datagram that is not held up. */
+    /** Returns the maximum latency without reordering. */
     public long mostNanos() {
         return latencies().mapToLong(Latency::mostNanos).max().orElseThrow();
     }
 
-    private static double draw(long luck, long question) {
-        return SplitMix64.unit(mix(luck, question));
+    private static double draw(long randomBits, long purpose) {
+        return SplitMix64.unit(mix(randomBits, purpose));
     }
 
     public NetworkConditions withLoss(double share) {
         return new NetworkConditions(seed, share, duplication, reordering, latency, regions, cuts);
     }
 
-    /** Returns a network that also loses this share of the datagrams from and to the agents of an area. */
+    /** Returns a network that also drops this fraction of the datagrams to and from an area. */
     public NetworkConditions withLoss(Area area, double share) {
         return new NetworkConditions(seed, loss, duplication, reordering, latency, regions.withLoss(area, share), cuts);
     }

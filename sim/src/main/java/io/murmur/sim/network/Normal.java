@@ -6,10 +6,7 @@ final class Normal {
 
     private Normal() {}
 
-    /**
-     * Returns the value that a share of the distribution does not exceed. The formula is 26.2.23 of Abramowitz and
-     * Stegun. Its error is below 0.00045.
-     */
+    /** Returns the value at a quantile, by formula 26.2.23 of Abramowitz and Stegun. The error is below 0.00045. */
     static double quantile(double share) {
         double tail = Math.clamp(share < 0.5 ? share : 1 - share, TINY, 0.5);
         double t = Math.sqrt(-2 * Math.log(tail));

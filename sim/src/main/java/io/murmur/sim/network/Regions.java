@@ -7,13 +7,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the swarm is spread over the world.
+ * The assignment of agents to regions, round-robin in blocks.
  *
- * @param names of the regions, at least one
- * @param block agents in a row, by their addresses, that are in one region before the next one begins, at least 1
- * @param labelled whether agents tell their region
- * @param between how long a datagram takes from one region to another
- * @param ways between two regions that differ from that
+ * @param names the regions' names, at least one
+ * @param block the number of consecutive agents in one region, at least 1
+ * @param labelled whether agents advertise their region
+ * @param between the default latency between regions
+ * @param ways the links that override that default
  */
 public record Regions(List<String> names, int block, boolean labelled, Latency between, Ways ways) {
     private static final String NUMBERED = "region-";
@@ -25,60 +25,60 @@ public record Regions(List<String> names, int block, boolean labelled, Latency b
         names = List.copyOf(names);
     }
 
-    /** Makes so many regions with numbers for names. All ways between them are alike. */
+    /** Creates {@code count} numbered regions with identical links. */
     public Regions(int count, int block, boolean labelled, Latency between) {
         this(numbered(count), block, labelled, between, Ways.ALIKE);
     }
 
-    /** Returns the names of so many regions that have none of their own. */
+    /** Returns default names for {@code count} regions. */
     public static List<String> numbered(int count) {
         return IntStream.range(0, count).mapToObj(number -> NUMBERED + number).toList();
     }
 
-    /** Returns a single region, in which all datagrams take that long. */
+    /** Returns a single region with the given latency. */
     public static Regions one(Latency latency) {
         return new Regions(1, 1, false, latency);
     }
 
-    /** Returns the same regions, with a share of the datagrams lost, beside others, on each way from and to an area. */
+    /** Returns these regions with additional loss on every link to or from an area. */
     Regions withLoss(Area area, double share) {
         List<Way> worse = new ArrayList<>();
         for (int from = 0; from < count(); from++) {
             for (int to = 0; to < count(); to++) {
-                Way usual = ways.find(from, to);
-                Way way = usual == null ? new Way(from, to, 0, null) : usual;
+                Way existing = ways.find(from, to);
+                Way way = existing == null ? new Way(from, to, 0, null) : existing;
                 if (area.has(from) || area.has(to)) {
                     worse.add(way.withLoss(share));
-                } else if (usual != null) {
-                    worse.add(usual);
+                } else if (existing != null) {
+                    worse.add(existing);
                 }
             }
         }
         return new Regions(names, block, labelled, between, Ways.of(count(), worse));
     }
 
-    /** Returns how many regions there are. */
+    /** Returns the number of regions. */
     public int count() {
         return names.size();
     }
 
-    /** Returns whether two agents are in one region. */
+    /** Returns whether two agents are in the same region. */
     public boolean near(int one, int other) {
         return of(one) == of(other);
     }
 
-    /** Returns what is different on the way from one agent to another, or null. */
+    /** Returns the override for the link between two agents' regions, or null. */
     @Nullable
     Way way(int sender, int receiver) {
         return ways.find(of(sender), of(receiver));
     }
 
-    /** Returns what an agent tells of its location. */
+    /** Returns the zone that an agent advertises. */
     public Zone zone(int agent) {
         return labelled ? new Zone(names.get(of(agent))) : Zone.NONE;
     }
 
-    /** Returns the number of an agent's region, from 0. */
+    /** Returns the index of an agent's region. */
     public int of(int agent) {
         return agent / block % names.size();
     }

@@ -3,12 +3,12 @@ package io.murmur.sim.network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from one region to another. The way back is another one.
+ * A one-way link from one region to another.
  *
- * @param from the number of the region that sends
- * @param to the number of the region that receives
- * @param loss the share of datagrams lost there, beside those lost everywhere, 0..1
- * @param latency how long a datagram takes; null for the time between any two regions
+ * @param from the index of the sending region
+ * @param to the index of the receiving region
+ * @param loss the fraction of datagrams dropped in addition to network-wide loss, 0..1
+ * @param latency the link's latency; null for the default between regions
  */
 public record Way(int from, int to, double loss, @Nullable Latency latency) {
     public Way {
@@ -17,7 +17,7 @@ public record Way(int from, int to, double loss, @Nullable Latency latency) {
         }
     }
 
-    /** Returns the same way, on which this share of the other datagrams is lost, too. */
+    /** Returns this link with a fraction of the remaining datagrams dropped as well. */
     Way withLoss(double share) {
         return new Way(from, to, 1 - (1 - loss) * (1 - share), latency);
     }

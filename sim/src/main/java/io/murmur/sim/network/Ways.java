@@ -3,12 +3,12 @@ package io.murmur.sim.network;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The ways between regions that differ from the others. Each datagram asks for its own, so they stand in a table. */
+/** The links between regions that override the default. They are stored in a matrix, since every datagram needs one. */
 public final class Ways {
-    /** All ways are alike. */
+    /** No overrides. */
     public static final Ways ALIKE = new Ways(0, List.of());
 
-    /** Beyond so many regions all ways must be alike. */
+    /** The maximum number of regions if any link is overridden. */
     public static final int REGIONS_MAX = 1_000;
 
     private final int regions;
@@ -35,23 +35,23 @@ public final class Ways {
         }
     }
 
-    /** Makes the ways between so many regions. */
+    /** Returns the overrides for a network of {@code regions} regions. */
     public static Ways of(int regions, List<Way> different) {
         return different.isEmpty() ? ALIKE : new Ways(regions, different);
     }
 
-    /** Returns what is different from one region to another, or null. */
+    /** Returns the override for a link, or null. */
     @Nullable
     Way find(int from, int to) {
         return all.isEmpty() ? null : table[from * regions + to];
     }
 
-    /** Returns the ways that differ. */
+    /** Returns all overrides. */
     public List<Way> all() {
         return all;
     }
 
-    /** Returns the greatest share of datagrams lost on any of them. */
+    /** Returns the highest loss rate of any link. */
     public double lossMost() {
         return lossMost;
     }

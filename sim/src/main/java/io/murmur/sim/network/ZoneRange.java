@@ -1,10 +1,10 @@
 package io.murmur.sim.network;
 
 /**
- * A part of the swarm whose agents are neighbours.
+ * A range of consecutive agents.
  *
- * @param first the index of its first agent
- * @param end the index behind its last
+ * @param first the first index, inclusive
+ * @param end the last index, exclusive
  */
 public record ZoneRange(int first, int end) {
     public boolean contains(int agent) {

@@ -1,6 +1,6 @@
 /**
- * The network between the agents. {@link io.murmur.sim.network.NetworkConditions} loses, duplicates, delays and cuts
- * off datagrams. A {@link io.murmur.sim.network.Latency} says how long they take.
+ * The simulated network. {@link io.murmur.sim.network.NetworkConditions} decides which datagrams are dropped,
+ * duplicated, reordered or cut off by a partition, and a {@link io.murmur.sim.network.Latency} how long they take.
  */
 @NullMarked
 package io.murmur.sim.network;

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * An abstract model of gossip, in which an agent is one bit. In each round every agent contacts k others at random. An
- * update passes between the two in either direction, unless one of the datagrams for it is lost. An agent passes on
- * nothing in the round in which it learnt it. The model has no digests and no membership, and shares no code with the
- * kernel. It can therefore check how many rounds the kernel needs.
+ * An abstract model of push-pull gossip in which an agent is one bit. In each round, every agent contacts k random
+ * peers. The update passes in either direction unless one of the datagrams it needs is lost. An agent never forwards it
+ * in the round in which it received it. The model has no digests or membership and shares no code with the kernel, so
+ * it is an independent check on the number of rounds that the kernel needs.
  */
 public final class Rumor {
     private static final int ROUNDS_MAX = 1_000;
@@ -22,9 +22,11 @@ public final class Rumor {
     private long draws;
 
     /**
+     * Creates the model.
+     *
      * @param agents at least 1
      * @param fanout contacts per round, at least 1
-     * @param loss the share of datagrams lost, 0..1
+     * @param loss the fraction of datagrams lost, 0..1
      */
     public Rumor(int agents, int fanout, double loss, long seed) {
         this.agents = agents;
@@ -33,7 +35,7 @@ public final class Rumor {
         this.seed = seed;
     }
 
-    /** Returns how many agents hold the update after each round, from the start until all do. */
+    /** Returns the number of informed agents after each round, from the start until all are informed. */
     public int[] run() {
         BitSet informed = new BitSet(agents);
         informed.set(next(agents));
@@ -62,10 +64,7 @@ public final class Rumor {
         return after;
     }
 
-    /**
-     * Returns whether the update passes. To pull it takes a digest and its answer. To push it takes a question between
-     * them as well.
-     */
+    /** Returns whether the update gets through. A pull needs a digest and a response; a push also needs a request. */
     private boolean passes(boolean push) {
         boolean arrives = true;
         for (int datagram = 0; loss > 0 && datagram < (push ? PUSH_DATAGRAMS : PULL_DATAGRAMS); datagram++) {

@@ -3,16 +3,16 @@ package io.murmur.sim.oracle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What theory says of push-pull gossip with k contacts a round. */
+/** Analytical results for push-pull gossip with k contacts per round. */
 public final class Theory {
     private static final int ROUNDS_MAX = 1_000;
 
     private Theory() {}
 
     /**
-     * Returns the mean number of rounds until all of n agents hold one update: log_{2k+1} n + log_{k+1} ln n. It fits
-     * simulations within one round. The first term is the growth while few agents are informed. The second is the
-     * square-root decay of the last uninformed ones (Karp et al. 2000, §2).
+     * Returns the mean number of rounds for an update to reach all n agents: log_{2k+1} n + log_{k+1} ln n. This
+     * matches simulations to within one round. The first term is the growth while few agents are informed, and the
+     * second the square-root decay of the last uninformed ones (Karp et al. 2000, §2).
      *
      * @param agents at least 1
      * @param fanout contacts per round, at least 1
@@ -26,8 +26,8 @@ public final class Theory {
     }
 
     /**
-     * Returns the expected share of the agents that hold an update after each round, until all but half an agent do. An
-     * agent still lacks it if none of its contacts holds it, and if it is a contact of none that does.
+     * Returns the expected fraction of informed agents after each round, until less than half an agent is uninformed.
+     * An agent stays uninformed if it neither contacts nor is contacted by an informed one.
      *
      * @param agents at least 1
      * @param fanout contacts per round, at least 1
@@ -43,16 +43,16 @@ public final class Theory {
         return holding;
     }
 
-    /** Returns the least number of rounds, if no agent tells more than so many others in a round. */
-    public static int tellingRoundsLeast(int agents, int told) {
-        return (int) Math.ceil(Math.log(agents) / Math.log(told + 1.0) - 1e-9);
+    /** Returns the lower bound on rounds if an agent pushes to at most {@code fanout} peers per round. */
+    public static int tellingRoundsLeast(int agents, int fanout) {
+        return (int) Math.ceil(Math.log(agents) / Math.log(fanout + 1.0) - 1e-9);
     }
 
     /**
-     * Returns the number of rounds after which something is wrong. A lost datagram ends an exchange, so loss reduces
-     * the contacts twice. A few rounds are added for bad luck.
+     * Returns the number of rounds beyond which dissemination counts as failed. Losing either datagram aborts an
+     * exchange, so loss counts twice. A few rounds are added for variance.
      *
-     * @param loss the share of datagrams lost, 0..1
+     * @param loss the fraction of datagrams lost, 0..1
      */
     public static int roundsMax(int agents, int fanout, double loss) {
         double arrives = Math.max(0.05, (1 - loss) * (1 - loss));

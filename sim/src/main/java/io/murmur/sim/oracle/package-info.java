@@ -1,4 +1,4 @@
-/** What a run is compared with: the figures of the theory, and an abstract model of the same epidemic. */
+/** Reference results for runs: gossip theory and an abstract epidemic model. */
 @NullMarked
 package io.murmur.sim.oracle;
 

@@ -3,14 +3,14 @@ package io.murmur.sim.run;
 import java.util.List;
 
 /**
- * What became of a run's faults and writes.
+ * The outcome of a run's faults and writes.
  *
- * @param summary of the scenario, in its own words; may be empty
- * @param incidents the faults that happened, in the scenario's order
- * @param written entries that agents accepted
- * @param lost those of them that no live agent held at the end
- * @param lies that members told
- * @param refused lies that agents noticed
+ * @param summary the scenario's own summary; may be empty
+ * @param incidents the injected faults, in scenario order
+ * @param written the number of entries that agents accepted
+ * @param lost how many of those no live agent had at the end
+ * @param lies the number of forgeries that Byzantine agents sent
+ * @param refused the number of forgeries that agents rejected
  */
 public record Aftermath(String summary, List<Incident> incidents, long written, long lost, long lies, long refused) {
     public Aftermath {

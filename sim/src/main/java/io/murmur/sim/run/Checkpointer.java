@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Saves a run once: before a round, or at its end if that round never comes. */
+/** Saves one checkpoint of a run: before a given round, or at the end if that round is never reached. */
 public final class Checkpointer {
     private final @Nullable Path file;
     private final String version;
@@ -16,11 +16,11 @@ public final class Checkpointer {
     private boolean done;
 
     /**
-     * Makes a keeper.
+     * Creates a checkpointer.
      *
-     * @param file null to save nothing
-     * @param version of this program
-     * @param round before which the run is saved, or -1 for its end
+     * @param file the file to write, or null to save nothing
+     * @param version Murmur's version
+     * @param round the round before which to save, or -1 for the end of the run
      */
     public Checkpointer(@Nullable Path file, String version, long round) {
         this.file = file;
@@ -28,13 +28,13 @@ public final class Checkpointer {
         this.round = round;
     }
 
-    /** Returns one that saves nothing. */
+    /** Returns a checkpointer that saves nothing. */
     public static Checkpointer none() {
         return new Checkpointer(null, "", -1);
     }
 
-    /** Looks at a run between two rounds. */
-    void look(Simulation run, long now, boolean over) {
+    /** Saves the run if the checkpoint is due. Called between rounds. */
+    void saveIfDue(Simulation run, long now, boolean over) {
         if (file == null || done || (now != round && !over)) {
             return;
         }

@@ -5,11 +5,11 @@ import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
 
 /**
- * Follows a run closely, for files and pages that show more than its result. It changes nothing of the run. Its sinks
- * see every event of every agent. The methods are called between two rounds, by the thread that plays the run.
+ * Observes a run in detail, for recordings and reports, without affecting it. Its sinks receive every event of every
+ * agent. Its methods are called between rounds, on the thread that drives the run.
  */
 public interface Chronicler extends EventSink.Factory {
-    /** Follows nothing. */
+    /** Observes nothing. */
     Chronicler NONE = new Chronicler() {
         @Override
         public EventSink open(int first, int count) {
@@ -17,19 +17,19 @@ public interface Chronicler extends EventSink.Factory {
         }
     };
 
-    /** Takes the swarm before its first round. Its agents may have done something before. */
+    /** Called before the first round. The agents may already have processed inputs. */
     default void begins(Swarm swarm) {}
 
     /**
-     * Learns after a round how many live agents hold an update. It is told until all of them do, or none.
+     * Called after each round with the number of live agents that have an update, until all or none do.
      *
-     * @param live how many agents live
+     * @param live the number of live agents
      */
     default void held(Entry update, long holders, long live) {}
 
-    /** Learns that a round has passed. */
+    /** Called after each round. */
     default void passed(Swarm swarm) {}
 
-    /** Learns that the run is over. The agents are still there to be looked at. */
+    /** Called when the run has finished. The agents can still be inspected. */
     default void ends(Swarm swarm) {}
 }

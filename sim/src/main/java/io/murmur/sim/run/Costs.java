@@ -1,16 +1,16 @@
 package io.murmur.sim.run;
 
 /**
- * The cost of spreading updates along a tree.
+ * The cost of disseminating updates along a tree.
  *
- * @param roundsUntilQuiet rounds from the first write to the last in which a datagram carried, offered or asked for an
- *     entry; -1 if the run ended before
- * @param datagramsPerAgentUntilQuiet datagrams sent in these rounds, lost ones included
- * @param payloadsPerAgentUntilQuiet entries that arrived in them
- * @param datagramsMost the most that any agent sent in any round
- * @param payloadsMost the most datagrams with entries that any agent sent in any round
- * @param throttled datagrams that agents did not send, since they had reached their limit
- * @param payloadsMax the most that an agent may send
+ * @param roundsUntilQuiet rounds from the first write to the last datagram that carried, offered or requested an entry;
+ *     -1 if the run ended first
+ * @param datagramsPerAgentUntilQuiet datagrams sent in those rounds, including lost ones
+ * @param payloadsPerAgentUntilQuiet entries received in those rounds
+ * @param datagramsMost the peak number of datagrams that one agent sent in a round
+ * @param payloadsMost the same for datagrams with entries
+ * @param throttled datagrams withheld because an agent had reached its limit
+ * @param payloadsMax the per-round limit on datagrams with entries
  */
 public record Costs(
         long roundsUntilQuiet,

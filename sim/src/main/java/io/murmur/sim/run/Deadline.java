@@ -3,40 +3,40 @@ package io.murmur.sim.run;
 import io.murmur.sim.check.Violation;
 import org.jspecify.annotations.Nullable;
 
-/** A condition that must come true within some rounds. */
+/** A condition that must become true within a number of rounds. */
 final class Deadline {
     private final String expectation;
-    private final long begin;
+    private final long startRound;
     private final int rounds;
-    private final Truth truth;
+    private final Condition condition;
     private boolean met;
     private @Nullable Violation missed;
 
     /**
-     * Makes a deadline.
+     * Creates a deadline.
      *
-     * @param begin the round from which the condition is waited for
-     * @param rounds how long it may take
+     * @param startRound the round from which to count
+     * @param rounds the number of rounds allowed
      */
-    Deadline(String expectation, long begin, int rounds, Truth truth) {
+    Deadline(String expectation, long startRound, int rounds, Condition condition) {
         this.expectation = expectation;
-        this.begin = begin;
+        this.startRound = startRound;
         this.rounds = rounds;
-        this.truth = truth;
+        this.condition = condition;
     }
 
-    /** Checks after a round whether the condition has come true. */
-    void look(long round) {
-        if (over() || round <= begin) {
+    /** Evaluates the condition after a round. */
+    void check(long round) {
+        if (over() || round <= startRound) {
             return;
         }
-        met = truth.getAsBoolean();
-        if (!met && round >= begin + rounds) {
+        met = condition.getAsBoolean();
+        if (!met && round >= startRound + rounds) {
             miss(round);
         }
     }
 
-    /** Ends the wait, since the run is over. */
+    /** Records a violation if the run has ended with the condition still pending. */
     void end(long round) {
         if (!over()) {
             miss(round);
@@ -44,20 +44,20 @@ final class Deadline {
     }
 
     private void miss(long round) {
-        missed = new Violation(expectation, round, "not within " + rounds + " rounds of round " + begin);
+        missed = new Violation(expectation, round, "not within " + rounds + " rounds of round " + startRound);
     }
 
-    /** Returns whether this is the expectation with a name. */
+    /** Returns whether this deadline belongs to the named expectation. */
     boolean isOf(String name) {
         return expectation.equals(name);
     }
 
-    /** Returns whether the condition came true in time. */
+    /** Returns whether the condition became true in time. */
     boolean met() {
         return met;
     }
 
-    /** Returns whether there is nothing left to wait for. */
+    /** Returns whether the deadline has been met or missed. */
     boolean over() {
         return met || missed != null;
     }

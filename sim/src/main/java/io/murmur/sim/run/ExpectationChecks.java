@@ -2,7 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.Entry;
-import io.murmur.sim.check.AllAgreeWhenCalm;
+import io.murmur.sim.check.ConvergenceChecker;
 import io.murmur.sim.check.ObservedSwarm;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
@@ -33,86 +33,84 @@ final class ExpectationChecks {
     private final Swarm swarm;
     private final ObservedSwarm view;
     private final UpdateTracker tracker;
-    private final Writers writers;
+    private final WorkloadDriver writers;
     private final MembershipChecks memberships;
     private final Recovery recovery;
-    private final Shape shape;
+    private final TreeChecks shape;
     private final long faultsOver;
     private final List<Deadline> deadlines = new ArrayList<>();
-    private final List<StaysTrue> lasting = new ArrayList<>();
-    private final @Nullable DeletedKeys deletedKeys;
-    private final @Nullable EndedKeys endedKeys;
+    private final List<StabilityCheck> stabilityChecks = new ArrayList<>();
+    private final @Nullable ResurrectionChecker resurrections;
+    private final @Nullable ExpiryChecker expiries;
     private final boolean single;
     private final boolean writes;
     private long crashSeen = -1;
 
-    /** @param endedKeys checks the keys that end by themselves; null if there are none */
+    /** Takes a null {@code expiries} if the workload has no expiring keys. */
     ExpectationChecks(
             Scenario scenario,
             ObservedSwarm view,
             Swarm swarm,
             UpdateTracker tracker,
-            Writers writers,
-            @Nullable EndedKeys endedKeys) {
-        this.endedKeys = endedKeys;
+            WorkloadDriver writers,
+            @Nullable ExpiryChecker expiries) {
+        this.expiries = expiries;
         this.expectations = scenario.expectations();
         this.swarm = swarm;
         this.view = view;
         this.tracker = tracker;
         this.writers = writers;
-        MembershipChecks believed = new MembershipChecks(swarm, view);
-        this.memberships = believed;
-        this.recovery = new Recovery(scenario, swarm, believed, tracker);
-        this.shape = new Shape(swarm);
+        MembershipChecks membership = new MembershipChecks(swarm, view);
+        this.memberships = membership;
+        this.recovery = new Recovery(scenario, swarm, membership, tracker);
+        this.shape = new TreeChecks(swarm);
         this.single = scenario.steady()
                 && scenario.workload().distinct()
                 && scenario.calmFrom() == scenario.workload().from();
         this.writes = scenario.workload().perRound() > 0;
         this.faultsOver = scenario.faultsOver();
-        await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), believed::allKnown);
+        await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), membership::allKnown);
         await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::areGroups);
         await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::isOneTree);
         await(KEYS_GONE, scenario.calmFrom(), expectations.keysGoneWithinRounds(), this::keysGone);
         int rounds = expectations.keysStayGoneForRounds();
-        deletedKeys = rounds > 0 ? new DeletedKeys(swarm) : null;
-        if (deletedKeys != null) {
-            lasting.add(new StaysTrue(KEYS_STAY_GONE, deadlines.getLast(), rounds, deletedKeys::closed));
+        resurrections = rounds > 0 ? new ResurrectionChecker(swarm) : null;
+        if (resurrections != null) {
+            stabilityChecks.add(
+                    new StabilityCheck(KEYS_STAY_GONE, deadlines.getLast(), rounds, resurrections::noneResurrected));
         }
     }
 
-    private void await(String expectation, long begin, int rounds, Truth truth) {
+    private void await(String expectation, long startRound, int rounds, Condition condition) {
         if (rounds > 0) {
-            deadlines.add(new Deadline(expectation, begin, rounds, truth));
+            deadlines.add(new Deadline(expectation, startRound, rounds, condition));
         }
     }
 
-    /** Checks them after a round. */
-    void look(FaultInjector injector) {
+    /** Evaluates the expectations after a round. */
+    void check(FaultInjector injector) {
         if (injector.lastCrash() > crashSeen) {
             crashSeen = injector.lastCrash();
             List<Integer> dead = List.copyOf(injector.crashed());
             await(DEAD_KNOWN, crashSeen, expectations.deadKnownWithinRounds(), () -> memberships.deadKnown(dead));
         }
-        if (deletedKeys != null) {
-            deletedKeys.look(writers.deletions());
+        if (resurrections != null) {
+            resurrections.check(writers.deletions());
         }
-        if (endedKeys != null) {
-            endedKeys.look();
+        if (expiries != null) {
+            expiries.check();
         }
-        recovery.look(injector);
-        deadlines.forEach(deadline -> deadline.look(swarm.rounds()));
-        lasting.forEach(check -> check.look(swarm.rounds()));
+        recovery.check(injector);
+        deadlines.forEach(deadline -> deadline.check(swarm.rounds()));
+        stabilityChecks.forEach(check -> check.check(swarm.rounds()));
     }
 
-    /**
-     * Returns whether all live agents have been in groups within their bounds, each with a leader, if the scenario
-     * expects that.
-     */
+    /** Returns whether the expectation was met that all live agents form groups of valid size, each with a leader. */
     boolean areGroups() {
         return met(GROUPS);
     }
 
-    /** Returns whether all live agents have been in one tree, if the scenario expects that. */
+    /** Returns whether the expectation was met that all live agents form one tree. */
     boolean isOneTree() {
         return met(ONE_TREE);
     }
@@ -122,28 +120,28 @@ final class ExpectationChecks {
     }
 
     /**
-     * Returns whether the run has nothing left to show: all updates have arrived, all live agents agree, and every
-     * expectation is decided.
+     * Returns whether the run can stop: all updates have arrived, all live agents agree, and every expectation is
+     * decided.
      */
     boolean settled() {
         return tracker.settled()
                 && writers.waiting() == 0
                 && recovery.over()
-                && (endedKeys == null || endedKeys.over())
+                && (expiries == null || expiries.over())
                 && deadlines.stream().allMatch(Deadline::over)
-                && lasting.stream().allMatch(StaysTrue::over)
+                && stabilityChecks.stream().allMatch(StabilityCheck::over)
                 && (single || agreed());
     }
 
     private boolean agreed() {
-        return AllAgreeWhenCalm.disagreeing(view) == 0;
+        return ConvergenceChecker.disagreeing(view) == 0;
     }
 
     Recovery recovery() {
         return recovery;
     }
 
-    /** Returns the expectations that did not hold. To be called when the run is over. */
+    /** Returns the violated expectations. Call when the run has finished. */
     List<Violation> violations() {
         List<Violation> all = new ArrayList<>();
         if (expectations.heldByAllLive()) {
@@ -156,7 +154,7 @@ final class ExpectationChecks {
             overdue(all);
         }
         if (expectations.noWriteLost()) {
-            taken(all);
+            checkWritesAccepted(all);
         }
         long gone = expectations.writesSurvive() ? tracker.gone(swarm) : 0;
         if (gone > 0) {
@@ -166,8 +164,8 @@ final class ExpectationChecks {
         if (expectations.nearbyMates() > 0) {
             nearby(all);
         }
-        if (endedKeys != null) {
-            all.addAll(endedKeys.violations());
+        if (expiries != null) {
+            all.addAll(expiries.violations());
         }
         all.addAll(recovery.violations());
         for (Deadline deadline : deadlines) {
@@ -176,7 +174,7 @@ final class ExpectationChecks {
                 all.add(deadline.missed());
             }
         }
-        for (StaysTrue check : lasting) {
+        for (StabilityCheck check : stabilityChecks) {
             check.end(swarm.rounds());
             if (check.broken() != null) {
                 all.add(check.broken());
@@ -187,7 +185,7 @@ final class ExpectationChecks {
 
     private void held(List<Violation> all) {
         int open = tracker.open().size();
-        int disagreeing = single ? 0 : AllAgreeWhenCalm.disagreeing(view);
+        int disagreeing = single ? 0 : ConvergenceChecker.disagreeing(view);
         if (open > 0 || disagreeing > 0) {
             String what = open + " of " + tracker.updates().size() + " updates are not held by all live agents, "
                     + disagreeing + " of which hold another state than the first";
@@ -219,17 +217,17 @@ final class ExpectationChecks {
         }
     }
 
-    private void taken(List<Violation> all) {
-        long told = swarm.figures().events(EventKind.WRITE_REFUSED);
-        if (writers.waiting() > 0 || told != writers.refused()) {
-            String what = writers.waiting() + " writes were never taken; writers were refused " + writers.refused()
-                    + " times, and agents told of " + told;
+    private void checkWritesAccepted(List<Violation> all) {
+        long reported = swarm.figures().events(EventKind.WRITE_REFUSED);
+        if (writers.waiting() > 0 || reported != writers.rejections()) {
+            String what = writers.waiting() + " writes were never taken; writers were refused " + writers.rejections()
+                    + " times, and agents told of " + reported;
             all.add(new Violation(NO_WRITE_LOST, swarm.rounds(), what));
         }
     }
 
     private void nearby(List<Violation> all) {
-        double share = shape.nearbyMates();
+        double share = shape.sameRegionShare();
         if (share < expectations.nearbyMates()) {
             String what = "a share of " + share + " of the members of an agent's group are of its region";
             all.add(new Violation(NEARBY_MATES, swarm.rounds(), what));
@@ -237,9 +235,9 @@ final class ExpectationChecks {
     }
 
     private boolean late(UpdateTracker.Update update) {
-        long begin = Math.max(update.writtenRound(), faultsOver);
+        long startRound = Math.max(update.writtenRound(), faultsOver);
         long end = update.writtenRound() + update.rounds();
-        return update.rounds() < 0 || end - begin > expectations.convergedWithinRounds();
+        return update.rounds() < 0 || end - startRound > expectations.convergedWithinRounds();
     }
 
     private boolean keysGone() {

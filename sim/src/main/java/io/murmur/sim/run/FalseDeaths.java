@@ -9,26 +9,26 @@ import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Notes agents that were believed dead without ever having stopped. */
+/** Detects false positives of the failure detector: agents declared dead that never stopped. */
 final class FalseDeaths implements EventSink.Factory {
-    private static final int KEPT = 3;
+    private static final int RECORDED_MAX = 3;
 
-    private final List<Page> pages = new ArrayList<>();
+    private final List<ShardSink> sinks = new ArrayList<>();
     private final boolean[] stopped;
     private final long intervalNanos;
 
-    FalseDeaths(int places, long intervalNanos) {
-        this.stopped = new boolean[places];
+    FalseDeaths(int capacity, long intervalNanos) {
+        this.stopped = new boolean[capacity];
         this.intervalNanos = intervalNanos;
     }
 
-    /** Notes that an agent stops, so that it may be believed dead from now on. To be called between rounds. */
+    /** Records that an agent has stopped, so it may be declared dead from now on. Call between rounds. */
     void expect(int index) {
         stopped[index] = true;
     }
 
-    /** The findings about one shard's agents. */
-    private final class Page implements EventSink {
+    /** The violations found in one shard. */
+    private final class ShardSink implements EventSink {
         private final List<Violation> wrong = new ArrayList<>();
         private long count;
 
@@ -37,7 +37,7 @@ final class FalseDeaths implements EventSink.Factory {
             if (event instanceof Event.MemberChanged changed && changed.member().status() == Status.DEAD) {
                 int index = Population.indexOf(changed.member().address());
                 boolean lives = index >= 0 && index < stopped.length && !stopped[index];
-                if (lives && count++ < KEPT) {
+                if (lives && count++ < RECORDED_MAX) {
                     long round = (nowNanos - Swarm.EPOCH_NANOS) / intervalNanos;
                     String what = "agent " + agent + " declares live agent " + index + " dead";
                     wrong.add(new Violation(ExpectationChecks.NO_LIVE_DECLARED_DEAD, round, what));
@@ -48,19 +48,23 @@ final class FalseDeaths implements EventSink.Factory {
 
     @Override
     public EventSink open(int first, int count) {
-        Page page = new Page();
-        pages.add(page);
-        return page;
+        ShardSink sink = new ShardSink();
+        sinks.add(sink);
+        return sink;
     }
 
-    /** Returns the first few agents that were wrongly believed dead, and how many there are. */
+    /** Returns the first few violations and a count of the rest. */
     List<Violation> violations() {
-        List<Violation> all = new ArrayList<>(
-                pages.stream().flatMap(page -> page.wrong.stream()).limit(KEPT).toList());
-        long count = pages.stream().mapToLong(page -> page.count).sum();
-        if (count > KEPT) {
+        List<Violation> all = new ArrayList<>(sinks.stream()
+                .flatMap(sink -> sink.wrong.stream())
+                .limit(RECORDED_MAX)
+                .toList());
+        long count = sinks.stream().mapToLong(sink -> sink.count).sum();
+        if (count > RECORDED_MAX) {
             all.add(new Violation(
-                    ExpectationChecks.NO_LIVE_DECLARED_DEAD, all.getLast().round(), "and " + (count - KEPT) + " more"));
+                    ExpectationChecks.NO_LIVE_DECLARED_DEAD,
+                    all.getLast().round(),
+                    "and " + (count - RECORDED_MAX) + " more"));
         }
         return all;
     }

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Brings the scenario's faults about. */
+/** Injects a scenario's faults. */
 final class FaultInjector {
     private static final long PURPOSE = 0xFA7E;
     private static final int SEEDS = 3;
 
-    /** How far clocks are ahead, by the numbers of the faults that last, and by agent. */
+    /** Active clock offsets, by fault number and then by agent. */
     private final Map<Integer, Map<Integer, Long>> clocks = new TreeMap<>();
 
     private final Scenario scenario;
@@ -31,18 +31,18 @@ final class FaultInjector {
     private final FaultTargets targets;
     private final NetworkFaults network;
     private final HostileTraffic traffic;
-    private final Seeded seeded;
-    private final TransientFaults ailments;
+    private final SeedRefresher seedRefresher;
+    private final TransientFaults transientFaults;
     private final Set<Integer> crashed = new LinkedHashSet<>();
     private final Set<Integer> leaving = new LinkedHashSet<>();
     private final Set<Integer> gone = new LinkedHashSet<>();
     private final FalseDeaths falseDeaths;
-    private final RefusedLies lies;
+    private final RejectedForgeries lies;
     private final int[] hit;
     private int joined;
     private long lastCrash = -1;
 
-    FaultInjector(Scenario scenario, Swarm swarm, FalseDeaths falseDeaths, RefusedLies lies) {
+    FaultInjector(Scenario scenario, Swarm swarm, FalseDeaths falseDeaths, RejectedForgeries lies) {
         this.scenario = scenario;
         this.swarm = swarm;
         this.falseDeaths = falseDeaths;
@@ -52,31 +52,33 @@ final class FaultInjector {
         this.targets = new FaultTargets(swarm, choice);
         this.network = new NetworkFaults(scenario, swarm, choice, targets);
         this.traffic = new HostileTraffic(swarm);
-        this.seeded = new Seeded(swarm, choice);
-        this.ailments = new TransientFaults(swarm);
+        this.seedRefresher = new SeedRefresher(swarm, choice);
+        this.transientFaults = new TransientFaults(swarm);
         this.joined = scenario.agents();
-        for (int index = 0; swarm.age() > 0 && index < swarm.places(); index++) { // it stopped in an earlier scenario
+        for (int index = 0;
+                swarm.age() > 0 && index < swarm.places();
+                index++) { // agents stopped by an earlier scenario
             if (swarm.agent(index) != null && !swarm.running(index)) {
                 crashed.add(index);
                 falseDeaths.expect(index);
             }
         }
         if (scenario.faults().stream().anyMatch(Fault.Clock.class::isInstance)) {
-            swarm.tellTime();
+            swarm.enableTimestamps();
         }
     }
 
-    /** Brings about the faults that are due before the next round. Returns false if there are none. */
-    boolean strike() {
+    /** Injects the faults that are due before the next round. Returns false if there are none. */
+    boolean inject() {
         long round = swarm.rounds();
-        boolean disturbed = form(round);
-        disturbed |= depart();
-        seeded.look(round);
+        boolean disturbed = bootstrap(round);
+        disturbed |= stopDeparted();
+        seedRefresher.refresh(round);
         boolean conditions = false;
         for (int number = 0; number < scenario.faults().size(); number++) {
             Fault fault = scenario.faults().get(number);
             if (round >= fault.from() && round < fault.to()) {
-                befall(fault, number, round);
+                apply(fault, number, round);
             }
             if (round == fault.to()) {
                 end(fault, number);
@@ -91,39 +93,39 @@ final class FaultInjector {
     }
 
     private void end(Fault fault, int number) {
-        Map<Integer, Long> wrong = clocks.remove(number);
-        if (wrong != null) {
-            wrong.keySet().forEach(index -> swarm.clock(index, aheadNanos(index)));
+        Map<Integer, Long> offsets = clocks.remove(number);
+        if (offsets != null) {
+            offsets.keySet().forEach(index -> swarm.setClockOffset(index, aheadNanos(index)));
         }
-        ailments.end(fault, number);
+        transientFaults.end(fault, number);
     }
 
-    /** Returns how far the clock of an agent is ahead by the faults that last. */
+    /** Returns an agent's clock offset under the active faults. */
     private long aheadNanos(int index) {
         long ahead = 0;
-        for (Map<Integer, Long> wrong : clocks.values()) {
-            ahead = wrong.getOrDefault(index, ahead);
+        for (Map<Integer, Long> offsets : clocks.values()) {
+            ahead = offsets.getOrDefault(index, ahead);
         }
         return ahead;
     }
 
-    private boolean form(long round) {
+    private boolean bootstrap(long round) {
         if (round > 0 || scenario.bootstrap() == Bootstrap.KNOWN) {
             return false;
         }
         List<Integer> seeds = first();
         for (int index = 0; index < scenario.agents(); index++) {
-            swarm.enter(index, seeds);
+            swarm.start(index, seeds);
         }
         return true;
     }
 
-    /** Returns the agents to ask if none is known to run. */
+    /** Returns the seeds to use when no agent is known to be running. */
     private List<Integer> first() {
         return IntStream.range(0, Math.min(SEEDS, scenario.agents())).boxed().toList();
     }
 
-    private boolean depart() {
+    private boolean stopDeparted() {
         return leaving.removeIf(index -> {
             Agent agent = swarm.agent(index);
             boolean left = agent != null && agent.lifecycle() == Lifecycle.LEFT;
@@ -135,36 +137,39 @@ final class FaultInjector {
         });
     }
 
-    private void befall(Fault fault, int number, long round) {
-        long luck = choice.luck(round, number);
-        boolean begins = round == fault.from();
+    private void apply(Fault fault, int number, long round) {
+        long randomBits = choice.randomBits(round, number);
+        boolean starts = round == fault.from();
         hit[number] += switch (fault) {
             case Fault.Crash crash -> crash(targets.crashing(crash, number, round), round);
-            case Fault.Restart restart -> restart(restart, luck);
-            case Fault.Join join -> join(join, luck);
-            case Fault.Leave leave -> leave(leave, luck);
-            case Fault.Hostile hostile -> harass(hostile, luck);
-            case Fault.Clock clock -> begins ? set(clock, number, luck) : 0;
+            case Fault.Restart restart -> restart(restart, randomBits);
+            case Fault.Join join -> join(join, randomBits);
+            case Fault.Leave leave -> leave(leave, randomBits);
+            case Fault.Hostile hostile -> sendHostile(hostile, randomBits);
+            case Fault.Clock clock -> starts ? skewClocks(clock, number, randomBits) : 0;
             case Fault.Sleep sleep ->
-                begins ? ail(sleep, number, targets.struck(sleep, luck, sleep.share(), sleep.count())) : 0;
+                starts
+                        ? startTransient(sleep, number, targets.select(sleep, randomBits, sleep.share(), sleep.count()))
+                        : 0;
             case Fault.Slow slow ->
-                begins ? ail(slow, number, targets.struck(slow, luck, slow.share(), slow.count())) : 0;
+                starts ? startTransient(slow, number, targets.select(slow, randomBits, slow.share(), slow.count())) : 0;
             case Fault.FullDisk disk ->
-                begins ? ail(disk, number, targets.struck(disk, luck, disk.share(), disk.count())) : 0;
-            case Fault.Lie lie -> begins ? ail(lie, number, targets.struck(lie, luck, lie.share(), lie.count())) : 0;
-            case Fault.Partition _, Fault.CutOff _, Fault.Loss _ -> begins ? network.hit(number) : 0;
+                starts ? startTransient(disk, number, targets.select(disk, randomBits, disk.share(), disk.count())) : 0;
+            case Fault.Lie lie ->
+                starts ? startTransient(lie, number, targets.select(lie, randomBits, lie.share(), lie.count())) : 0;
+            case Fault.Partition _, Fault.CutOff _, Fault.Loss _ -> starts ? network.hit(number) : 0;
         };
-        ailments.pass(fault, number, round);
+        transientFaults.tick(fault, number, round);
     }
 
-    private int ail(Fault fault, int number, List<Integer> agents) {
+    private int startTransient(Fault fault, int number, List<Integer> agents) {
         if (fault instanceof Fault.Sleep) {
             agents.forEach(falseDeaths::expect);
         }
         if (fault instanceof Fault.Lie) {
             agents.forEach(index -> lies.expect(swarm.population().id(index)));
         }
-        ailments.begin(fault, number, agents);
+        transientFaults.start(fault, number, agents);
         return agents.size();
     }
 
@@ -178,32 +183,32 @@ final class FaultInjector {
         return victims.size();
     }
 
-    private int restart(Fault.Restart restart, long luck) {
+    private int restart(Fault.Restart restart, long randomBits) {
         int stoppedAgents = crashed.size() + gone.size();
-        boolean any = choice.member(luck) >= 0;
+        boolean any = choice.member(randomBits) >= 0;
         for (Set<Integer> stopped : List.of(crashed, gone)) {
             for (int index : stopped) {
-                List<Integer> seeds = any ? choice.members(mix(luck, index), SEEDS) : first();
-                seeded.enter(index, seeds, restart.kept());
+                List<Integer> seeds = any ? choice.members(mix(randomBits, index), SEEDS) : first();
+                seedRefresher.start(index, seeds, restart.kept());
             }
             stopped.clear();
         }
         return stoppedAgents;
     }
 
-    private int join(Fault.Join join, long luck) {
+    private int join(Fault.Join join, long randomBits) {
         int running = joined - crashed.size() - gone.size();
         int joining = join.joining(running, joined, scenario.places());
         for (int i = 0; i < joining; i++) {
-            List<Integer> seeds = join.first() ? first() : choice.members(mix(luck, i), SEEDS, joined);
-            seeded.enter(joined + i, seeds, false);
+            List<Integer> seeds = join.first() ? first() : choice.members(mix(randomBits, i), SEEDS, joined);
+            seedRefresher.start(joined + i, seeds, false);
         }
         joined += joining;
         return joining;
     }
 
-    private int leave(Fault.Leave leave, long luck) {
-        List<Integer> leavers = targets.leaving(leave, luck);
+    private int leave(Fault.Leave leave, long randomBits) {
+        List<Integer> leavers = targets.leaving(leave, randomBits);
         for (int index : leavers) {
             falseDeaths.expect(index);
             leaving.add(index);
@@ -212,9 +217,9 @@ final class FaultInjector {
         return leavers.size();
     }
 
-    private int harass(Fault.Hostile hostile, long luck) {
+    private int sendHostile(Fault.Hostile hostile, long randomBits) {
         for (int i = 0; i < hostile.perRound(); i++) {
-            long each = mix(luck, i);
+            long each = mix(randomBits, i);
             int victim = choice.member(each);
             int alleged = SeededChoice.below(mix(each, 1), swarm.places());
             if (victim >= 0) {
@@ -224,28 +229,28 @@ final class FaultInjector {
         return hostile.perRound();
     }
 
-    private int set(Fault.Clock clock, int number, long luck) {
-        Map<Integer, Long> wrong = new LinkedHashMap<>();
-        for (int index : targets.struck(clock, luck, clock.share(), 0)) {
-            double way = 2 * SplitMix64.unit(mix(luck, index, 1)) - 1;
-            wrong.put(index, (long) (way * clock.seconds() * 1e9));
+    private int skewClocks(Fault.Clock clock, int number, long randomBits) {
+        Map<Integer, Long> offsets = new LinkedHashMap<>();
+        for (int index : targets.select(clock, randomBits, clock.share(), 0)) {
+            double factor = 2 * SplitMix64.unit(mix(randomBits, index, 1)) - 1;
+            offsets.put(index, (long) (factor * clock.seconds() * 1e9));
         }
-        wrong.forEach(swarm::clock);
-        clocks.put(number, wrong);
-        return wrong.size();
+        offsets.forEach(swarm::setClockOffset);
+        clocks.put(number, offsets);
+        return offsets.size();
     }
 
-    /** Returns how many agents a fault hit, or how many hostile datagrams were sent. */
+    /** Returns how many agents a fault affected, or how many hostile datagrams it sent. */
     int hit(int number) {
         return hit[number];
     }
 
-    /** Returns the agents that crashed and were not restarted. */
+    /** Returns the agents that crashed and have not restarted. */
     Set<Integer> crashed() {
         return crashed;
     }
 
-    /** Returns the round before which an agent last crashed, or -1. */
+    /** Returns the round before which the last crash was injected, or -1. */
     long lastCrash() {
         return lastCrash;
     }

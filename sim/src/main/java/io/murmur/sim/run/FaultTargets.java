@@ -10,14 +10,14 @@ import io.murmur.sim.scenario.Fault;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Chooses the agents that faults hit. */
+/** Selects the agents that faults affect. */
 final class FaultTargets {
     private static final long VICTIM = 1;
     private static final long ROUND = 2;
 
     private final Swarm swarm;
     private final SeededChoice choice;
-    /** The agent with which the next one begins that leaves in turn. */
+    /** The index at which a rolling leave continues. */
     private int turn;
 
     FaultTargets(Swarm swarm, SeededChoice choice) {
@@ -25,55 +25,56 @@ final class FaultTargets {
         this.choice = choice;
     }
 
-    /** Returns the agents that crash before a round. They are drawn when the crash begins, each with its round. */
+    /** Returns the agents that crash before a round. Victims and their rounds are fixed when the fault starts. */
     List<Integer> crashing(Fault.Crash crash, int number, long round) {
-        long luck = choice.luck(crash.from(), number);
+        long randomBits = choice.randomBits(crash.from(), number);
         Area area = choice.area(crash);
         if (crash.count() > 0) {
-            return choice.exactly(choice.luck(round, number), due(crash, round), area);
+            return choice.exactly(choice.randomBits(round, number), due(crash, round), area);
         }
-        IntStream doomed = switch (crash.of()) {
-            case AGENTS -> drawn(IntStream.range(0, swarm.places()), luck, crash.share());
-            case LEADERS -> drawn(swarm.leaders().stream().mapToInt(leader -> leader), luck, crash.share());
+        IntStream victims = switch (crash.of()) {
+            case AGENTS -> drawn(IntStream.range(0, swarm.places()), randomBits, crash.share());
+            case LEADERS -> drawn(swarm.leaders().stream().mapToInt(leader -> leader), randomBits, crash.share());
             case ZONE -> {
-                ZoneRange zone = zone(luck);
+                ZoneRange zone = zone(randomBits);
                 yield IntStream.range(zone.first(), zone.end());
             }
         };
         int rounds = crash.to() - crash.from();
-        return doomed.filter(index -> crash.from() + SeededChoice.below(mix(luck, index, ROUND), rounds) == round)
+        return victims.filter(
+                        index -> crash.from() + SeededChoice.below(mix(randomBits, index, ROUND), rounds) == round)
                 .filter(index -> area.contains(index) && UpdateTracker.live(swarm, index))
                 .boxed()
                 .toList();
     }
 
-    private static IntStream drawn(IntStream all, long luck, double share) {
-        return all.filter(index -> SplitMix64.unit(mix(luck, index, VICTIM)) < share);
+    private static IntStream drawn(IntStream all, long randomBits, double share) {
+        return all.filter(index -> SplitMix64.unit(mix(randomBits, index, VICTIM)) < share);
     }
 
-    /** Returns how many of a count are due, so that the rounds so far have their share. */
+    /** Returns the number of crashes in this round, spreading the count evenly over the fault's duration. */
     private static int due(Fault.Crash crash, long round) {
         long rounds = (long) crash.to() - crash.from();
         long passed = round - crash.from();
         return (int) (crash.count() * (passed + 1) / rounds - crash.count() * passed / rounds);
     }
 
-    /** Returns so many of the agents that a fault may hit; a share of them if the count is 0. */
-    List<Integer> struck(Fault fault, long luck, double share, int count) {
+    /** Returns {@code count} eligible agents or, if it is 0, a random {@code share} of them. */
+    List<Integer> select(Fault fault, long randomBits, double share, int count) {
         Area area = choice.area(fault);
         return count > 0
-                ? choice.exactly(luck, count, area)
+                ? choice.exactly(randomBits, count, area)
                 : IntStream.range(0, swarm.places())
                         .filter(index ->
-                                area.contains(index) && awake(index) && SplitMix64.unit(mix(luck, index)) < share)
+                                area.contains(index) && awake(index) && SplitMix64.unit(mix(randomBits, index)) < share)
                         .boxed()
                         .toList();
     }
 
     /** Returns the agents that leave. */
-    List<Integer> leaving(Fault.Leave leave, long luck) {
+    List<Integer> leaving(Fault.Leave leave, long randomBits) {
         if (!leave.inTurn()) {
-            return struck(leave, luck, leave.share(), leave.count());
+            return select(leave, randomBits, leave.share(), leave.count());
         }
         Area area = choice.area(leave);
         List<Integer> next = IntStream.range(turn, turn + swarm.places())
@@ -86,14 +87,14 @@ final class FaultTargets {
         return next;
     }
 
-    /** Returns whether an agent runs, means to stay, and can be told something. */
+    /** Returns whether an agent is running, not leaving and not paused. */
     private boolean awake(int index) {
-        return UpdateTracker.live(swarm, index) && !swarm.halted(index);
+        return UpdateTracker.live(swarm, index) && !swarm.paused(index);
     }
 
-    /** Returns the zone that a fault hits. */
-    ZoneRange zone(long luck) {
+    /** Returns the zone that a fault affects. */
+    ZoneRange zone(long randomBits) {
         List<ZoneRange> zones = swarm.zones();
-        return zones.get(SeededChoice.below(luck, zones.size()));
+        return zones.get(SeededChoice.below(randomBits, zones.size()));
     }
 }

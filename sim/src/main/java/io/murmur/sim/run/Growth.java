@@ -3,23 +3,23 @@ package io.murmur.sim.run;
 /**
  * The cost of forming a tree from seeds.
  *
- * @param groups when all live agents were first in groups within their bounds, each with one leader
- * @param tree when they were first in one tree, and all heard of its top
+ * @param groups when all live agents were first in groups of valid size, each with one leader
+ * @param tree when they first formed one tree and all were in contact with its root
  */
 public record Growth(Landmark groups, Landmark tree) {
     /**
-     * The moment at which a condition came true.
+     * The point at which a condition became true.
      *
-     * @param rounds after the last join; -1 if it never did
-     * @param datagramsPerAgent sent until then, from the start of the run, lost ones included
-     * @param cpuMicrosPerAgent processor time of all threads until then, per agent; their waiting for each other counts
-     * @param wallSeconds of the simulation until then
+     * @param rounds rounds after the last join; -1 if it never did
+     * @param datagramsPerAgent datagrams sent since the start of the run, including lost ones
+     * @param cpuMicrosPerAgent CPU time of all threads until then, including spinning at barriers
+     * @param wallSeconds wall-clock time until then
      */
     public record Landmark(long rounds, double datagramsPerAgent, double cpuMicrosPerAgent, double wallSeconds) {
-        /** A condition that never came true. */
+        /** A condition that never became true. */
         static final Landmark NEVER = new Landmark(-1, 0, 0, 0);
     }
 
-    /** The growth of a run that has just begun. */
+    /** The initial value, before either condition is true. */
     static final Growth NONE = new Growth(Landmark.NEVER, Landmark.NEVER);
 }

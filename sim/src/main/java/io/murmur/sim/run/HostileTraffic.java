@@ -32,87 +32,88 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Makes datagrams of a sender without any key. Some are random bytes. Others are mutations of a conversation between
- * two impostors, which speak the protocol but can forge no seal.
+ * Generates datagrams from an attacker without keys. Some are random bytes. The rest are mutations of a corpus recorded
+ * between two impostors, which speak the protocol but cannot forge seals.
  */
 final class HostileTraffic {
     private static final int BYTES_MAX = 1_200;
-    private static final int LINES_MAX = 256;
+    private static final int CORPUS_MAX = 256;
     private static final int UPDATES = 20;
     private static final int FLIPS_MAX = 6;
-    private static final int MANNERS = 4;
+    private static final int MUTATIONS = 4;
     private static final int SEAL_BYTES = 64;
 
     private final Swarm swarm;
-    private final List<byte[]> lines = new ArrayList<>();
+    private final List<byte[]> corpus = new ArrayList<>();
 
     HostileTraffic(Swarm swarm) {
         this.swarm = swarm;
     }
 
     /** Returns a datagram that no agent should act on. */
-    byte[] datagram(long luck) {
-        if (lines.isEmpty()) {
-            rehearse();
+    byte[] datagram(long randomBits) {
+        if (corpus.isEmpty()) {
+            recordCorpus();
         }
-        byte[] line = lines.get(SeededChoice.below(mix(luck, 1), lines.size())).clone();
-        return switch (SeededChoice.below(mix(luck, 2), MANNERS)) {
-            case 0 -> noise(luck, SeededChoice.below(mix(luck, 3), BYTES_MAX));
-            case 1 -> Arrays.copyOf(line, SeededChoice.below(mix(luck, 3), line.length));
-            case 2 -> spliced(line, luck);
-            default -> flipped(line, luck);
+        byte[] sample = corpus.get(SeededChoice.below(mix(randomBits, 1), corpus.size()))
+                .clone();
+        return switch (SeededChoice.below(mix(randomBits, 2), MUTATIONS)) {
+            case 0 -> noise(randomBits, SeededChoice.below(mix(randomBits, 3), BYTES_MAX));
+            case 1 -> Arrays.copyOf(sample, SeededChoice.below(mix(randomBits, 3), sample.length));
+            case 2 -> spliced(sample, randomBits);
+            default -> flipped(sample, randomBits);
         };
     }
 
-    private static byte[] noise(long luck, int length) {
+    private static byte[] noise(long randomBits, int length) {
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) mix(luck, i);
+            bytes[i] = (byte) mix(randomBits, i);
         }
         return bytes;
     }
 
-    private static byte[] flipped(byte[] line, long luck) {
-        for (int i = 0; i <= SeededChoice.below(mix(luck, 3), FLIPS_MAX); i++) {
-            long flip = mix(luck, 4, i);
-            line[SeededChoice.below(flip, line.length)] ^= (byte) (1 << (flip & 7));
+    private static byte[] flipped(byte[] sample, long randomBits) {
+        for (int i = 0; i <= SeededChoice.below(mix(randomBits, 3), FLIPS_MAX); i++) {
+            long flip = mix(randomBits, 4, i);
+            sample[SeededChoice.below(flip, sample.length)] ^= (byte) (1 << (flip & 7));
         }
-        return line;
+        return sample;
     }
 
-    private byte[] spliced(byte[] head, long luck) {
-        byte[] tail = lines.get(SeededChoice.below(mix(luck, 3), lines.size()));
-        int at = SeededChoice.below(mix(luck, 4), Math.min(head.length, tail.length));
+    private byte[] spliced(byte[] head, long randomBits) {
+        byte[] tail = corpus.get(SeededChoice.below(mix(randomBits, 3), corpus.size()));
+        int at = SeededChoice.below(mix(randomBits, 4), Math.min(head.length, tail.length));
         byte[] spliced = tail.clone();
         System.arraycopy(head, 0, spliced, 0, at);
         return spliced;
     }
 
-    /** Lets two impostors talk, and records what they say. */
-    private void rehearse() {
-        List<Stage> stages = List.of(new Stage(0), new Stage(1));
+    /** Runs two impostors against each other and records their datagrams. */
+    private void recordCorpus() {
+        List<Impostor> impostors = List.of(new Impostor(0), new Impostor(1));
         for (int i = 0; i < UPDATES; i++) {
             byte[] key = ("forged-" + i).getBytes(UTF_8);
-            stages.get(0).agent.put(swarm.nowNanos(), key, new byte[i * i], Scope.SWARM);
+            impostors.get(0).agent.put(swarm.nowNanos(), key, new byte[i * i], Scope.SWARM);
         }
-        stages.forEach(stage -> stage.agent.start(swarm.nowNanos(), SeedList.of(List.of())));
-        for (int turn = 0; turn < LINES_MAX && lines.size() < LINES_MAX; turn++) {
-            for (Stage stage : stages) {
-                stage.play(stages.get(1 - stage.index));
+        impostors.forEach(impostor -> impostor.agent.start(swarm.nowNanos(), SeedList.of(List.of())));
+        for (int turn = 0; turn < CORPUS_MAX && corpus.size() < CORPUS_MAX; turn++) {
+            for (Impostor impostor : impostors) {
+                impostor.step(impostors.get(1 - impostor.index));
             }
         }
     }
 
     /** An impostor and its host. */
-    private final class Stage implements Host {
+    private final class Impostor implements Host {
         private final int index;
         private final Agent agent;
         private final Deque<Long> timers = new ArrayDeque<>();
-        private final Deque<byte[]> mail = new ArrayDeque<>();
+        private final Deque<byte[]> outbox = new ArrayDeque<>();
         private final byte[] buffer = new byte[BYTES_MAX];
         private final DatagramWriter writer = new DatagramWriter();
 
-        Stage(int index) {
+        Impostor(int index) {
             this.index = index;
             Hasher hasher = new Hasher();
             Roster roster = Roster.of(List.of(member(0), member(1)));
@@ -132,14 +133,14 @@ final class HostileTraffic {
                     identity, swarm.plan().settings(), this, tools, roster, empty, empty, Extension.Factory.NONE);
         }
 
-        private Member member(int place) {
-            long id = swarm.population().id(place);
-            return new Member(id, Population.address(place), 0, Status.ALIVE, "");
+        private Member member(int number) {
+            long id = swarm.population().id(number);
+            return new Member(id, Population.address(number), 0, Status.ALIVE, "");
         }
 
-        void play(Stage other) {
-            while (!mail.isEmpty()) {
-                byte[] bytes = mail.remove();
+        void step(Impostor other) {
+            while (!outbox.isEmpty()) {
+                byte[] bytes = outbox.remove();
                 other.agent.receive(swarm.nowNanos(), Population.address(index), bytes, 0, bytes.length);
             }
             Long token = timers.poll();
@@ -158,8 +159,8 @@ final class HostileTraffic {
         public void send(Address to, DatagramWriter datagram) {
             byte[] bytes =
                     Arrays.copyOfRange(datagram.bytes(), datagram.offset(), datagram.offset() + datagram.length());
-            lines.add(bytes);
-            mail.add(bytes);
+            corpus.add(bytes);
+            outbox.add(bytes);
         }
 
         @Override

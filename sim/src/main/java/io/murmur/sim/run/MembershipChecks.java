@@ -11,8 +11,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Checks what live agents believe of the others. In a flat swarm these are all others, in a tree the members of their
- * own group.
+ * Checks the rosters of live agents. A roster covers all agents in a flat swarm, and the agent's own group in a tree.
  */
 final class MembershipChecks {
     private final Swarm swarm;
@@ -25,20 +24,20 @@ final class MembershipChecks {
         this.tree = swarm.plan().hierarchy() != null;
     }
 
-    /** Returns whether no live agent believes one of the dead alive. Agents that started again do not count. */
+    /** Returns whether no live agent considers any of the dead live. Restarted agents are ignored. */
     boolean deadKnown(List<Integer> dead) {
-        List<Integer> still =
+        List<Integer> stillDead =
                 dead.stream().filter(index -> !swarm.running(index)).toList();
-        return everybody(
+        return allRosters(
                 tree
                         ? roster -> noMember(roster, (index, status) -> !swarm.running(index) && status.live())
-                        : roster -> still.stream().noneMatch(index -> believesLive(roster, index)));
+                        : roster -> stillDead.stream().noneMatch(index -> believesLive(roster, index)));
     }
 
-    /** Returns whether each live agent believes all live agents alive that it has to know. */
+    /** Returns whether every live agent lists all of its live peers as alive. */
     boolean allKnown() {
-        if (tree) { // an agent that moved to another group has left its former one
-            return everybody(roster -> noMember(
+        if (tree) { // an agent that moved to another group is LEFT in its former one
+            return allRosters(roster -> noMember(
                     roster,
                     (index, status) ->
                             UpdateTracker.live(swarm, index) && status != Status.ALIVE && status != Status.LEFT));
@@ -49,31 +48,31 @@ final class MembershipChecks {
                 live.add(index);
             }
         }
-        return everybody(roster -> live.stream().allMatch(index -> believesAlive(roster, index)));
+        return allRosters(roster -> live.stream().allMatch(index -> believesAlive(roster, index)));
     }
 
-    /** Looks at what an agent believes of the one with an index. */
+    /** A predicate on an agent's index and its status in a roster. */
     @FunctionalInterface
-    private interface Belief {
-        boolean isSo(int index, Status status);
+    private interface MemberPredicate {
+        boolean test(int index, Status status);
     }
 
-    private boolean noMember(Roster roster, Belief such) {
+    private boolean noMember(Roster roster, MemberPredicate predicate) {
         boolean[] found = new boolean[1];
         roster.forEach(member -> {
             int index = view.indexOf(member);
-            found[0] |= index >= 0 && such.isSo(index, member.status());
+            found[0] |= index >= 0 && predicate.test(index, member.status());
         });
         return !found[0];
     }
 
-    @SuppressWarnings("ReferenceEquality") // many agents share one roster; a second look at it shows nothing new
-    private boolean everybody(Predicate<Roster> such) {
+    @SuppressWarnings("ReferenceEquality") // many agents share one roster, which needs only one check
+    private boolean allRosters(Predicate<Roster> predicate) {
         Roster last = null;
         for (int index = 0; index < swarm.places(); index++) {
             if (UpdateTracker.live(swarm, index)) {
                 Roster roster = Objects.requireNonNull(swarm.agent(index)).roster();
-                if (roster != last && !such.test(roster)) {
+                if (roster != last && !predicate.test(roster)) {
                     return false;
                 }
                 last = roster;

@@ -9,7 +9,7 @@ import io.murmur.sim.scenario.Scenario;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Works out what a scenario's faults do to the network. */
+/** Translates a scenario's faults into network conditions. */
 final class NetworkFaults {
     private final Scenario scenario;
     private final Swarm swarm;
@@ -23,11 +23,11 @@ final class NetworkFaults {
         this.targets = targets;
     }
 
-    /** Returns what the network does in a round. */
+    /** Returns the network conditions for a round. */
     NetworkConditions conditions(long round) {
         NetworkConditions conditions =
                 scenario.network().conditions(swarm.plan().seed());
-        double lost = 0; // by the worst of the faults that last, in place of what is usual
+        double lost = 0; // the highest active loss fault replaces the baseline loss
         for (int number = 0; number < scenario.faults().size(); number++) {
             Fault fault = scenario.faults().get(number);
             if (round >= fault.from() && round < fault.to()) {
@@ -35,33 +35,35 @@ final class NetworkFaults {
                     lost = Math.max(lost, loss.share());
                     conditions = conditions.withLoss(lost);
                 }
-                conditions = worse(conditions, fault, choice.luck(fault.from(), number));
+                conditions = withFault(conditions, fault, choice.randomBits(fault.from(), number));
             }
         }
         return conditions;
     }
 
-    /** Returns how many live agents a fault of the network hits: those that it cuts off, or those whose datagrams it loses. */
+    /** Returns how many live agents a network fault isolates or exposes to loss. */
     int hit(int number) {
         Fault fault = scenario.faults().get(number);
-        NetworkConditions usual = scenario.network().conditions(swarm.plan().seed());
+        NetworkConditions baseline = scenario.network().conditions(swarm.plan().seed());
         IntPredicate isHit = fault instanceof Fault.Loss
                 ? choice.area(fault)::contains
-                : worse(usual, fault, choice.luck(fault.from(), number)).cuts().getLast()::near;
+                : withFault(baseline, fault, choice.randomBits(fault.from(), number))
+                        .cuts()
+                        .getLast()::near;
         return (int) IntStream.range(0, swarm.places())
                 .filter(index -> isHit.test(index) && UpdateTracker.live(swarm, index))
                 .count();
     }
 
-    /** Adds a fault that is not everywhere alike. */
-    private NetworkConditions worse(NetworkConditions conditions, Fault fault, long luck) {
+    /** Applies a partition or a regional loss fault. */
+    private NetworkConditions withFault(NetworkConditions conditions, Fault fault, long randomBits) {
         Area area = choice.area(fault);
         return switch (fault) {
             case Fault.Partition cut -> {
-                Cut.Random random = new Cut.Random(luck, cut.share(), cut.oneWay());
+                Cut.Random random = new Cut.Random(randomBits, cut.share(), cut.oneWay());
                 yield conditions.with(area.isWorld() ? random : new Cut.Within(area, random));
             }
-            case Fault.CutOff _ -> conditions.with(new Cut.Off(targets.zone(luck)));
+            case Fault.CutOff _ -> conditions.with(new Cut.Off(targets.zone(randomBits)));
             case Fault.Loss loss when !area.isWorld() -> conditions.withLoss(area, loss.share());
             default -> conditions;
         };

@@ -1,18 +1,18 @@
 package io.murmur.sim.run;
 
-/** Watches a run from outside, as a progress bar does. */
+/** Receives a run's progress, for example to draw a progress bar. */
 @FunctionalInterface
 public interface Progress {
-    /** Ignores the progress. */
+    /** Ignores progress. */
     Progress UNSEEN = (round, roundsMax, holders, agents) -> {};
 
     /**
-     * Takes the news that a round has passed.
+     * Called after each round.
      *
-     * @param round rounds passed
-     * @param roundsMax rounds after which the run ends at the latest
-     * @param holders live agents that hold the last followed update
-     * @param agents live agents
+     * @param round the number of elapsed rounds
+     * @param roundsMax the round limit
+     * @param holders the number of live agents that have the last tracked update
+     * @param agents the number of live agents
      */
     void passed(long round, long roundsMax, long holders, long agents);
 }

@@ -3,9 +3,11 @@ package io.murmur.sim.run;
 import io.murmur.sim.engine.Figures;
 import io.murmur.sim.engine.Swarm;
 
-/** Finds the last datagram that carries, offers or asks for entries, and remembers the swarm's figures after it. */
+/**
+ * Finds the last round in which a datagram carried, offered or requested entries, and retains that round's counters.
+ */
 final class QuietDetector {
-    /** After so many rounds without such a datagram none will follow, since no agent waits longer for an answer. */
+    /** No such datagram follows this many silent rounds, since no agent waits longer for a response. */
     private static final int SILENT_ROUNDS = 4;
 
     private final Swarm swarm;
@@ -17,16 +19,16 @@ final class QuietDetector {
         this.figures = swarm.figures();
     }
 
-    /** Looks at a round that has passed. */
-    void listen() {
+    /** Samples the counters after a round. */
+    void poll() {
         Figures now = swarm.figures();
-        if (now.naming() > figures.naming()) {
+        if (now.entryDatagrams() > figures.entryDatagrams()) {
             figures = now;
             round = swarm.rounds();
         }
     }
 
-    /** Returns whether no agent speaks of entries any more. */
+    /** Returns whether dissemination has stopped. */
     boolean quiet() {
         return swarm.rounds() - round >= SILENT_ROUNDS;
     }
@@ -36,7 +38,7 @@ final class QuietDetector {
         return round;
     }
 
-    /** Returns the swarm's figures after that round. */
+    /** Returns the swarm's counters after that round. */
     Figures figures() {
         return figures;
     }

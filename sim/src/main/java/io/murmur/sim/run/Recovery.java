@@ -9,13 +9,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Measures how long the swarm takes to get over each fault. It is over one when all live agents hold everything that was
- * written before the fault ended, and all know who lives and who does not.
+ * Measures the recovery time after each fault. The swarm has recovered when every live agent has all writes from before
+ * the fault ended, and an accurate roster.
  */
 final class Recovery {
     static final String RECOVERED = "recoveredWithinRounds";
-    /** In larger swarms it would take longer to look than to simulate. */
-    private static final int PLACES_MAX = 100_000;
+    /** In larger swarms, measuring would take longer than simulating. */
+    private static final int CAPACITY_MAX = 100_000;
 
     private final List<Fault> faults;
     private final int within;
@@ -31,13 +31,13 @@ final class Recovery {
         this.swarm = swarm;
         this.memberships = memberships;
         this.tracker = tracker;
-        this.measured = within > 0 || scenario.places() <= PLACES_MAX;
+        this.measured = within > 0 || scenario.places() <= CAPACITY_MAX;
         recovered = new long[faults.size()];
         Arrays.fill(recovered, -1);
     }
 
-    /** Looks at the swarm after a round. */
-    void look(FaultInjector injector) {
+    /** Checks for recovery after a round. */
+    void check(FaultInjector injector) {
         long round = swarm.rounds();
         List<Integer> open = new ArrayList<>();
         for (int number = 0; measured && number < recovered.length; number++) {
@@ -57,20 +57,20 @@ final class Recovery {
         }
     }
 
-    /** Returns whether the scenario waits for nothing more. */
+    /** Returns whether the scenario's recovery expectation, if any, has nothing left to wait for. */
     boolean over() {
         return within == 0 || Arrays.stream(recovered).allMatch(rounds -> rounds >= 0);
     }
 
-    /** Returns whether recovery is measured, and the swarm is not yet over every fault. */
+    /** Returns whether recovery is being measured and is still incomplete. */
     boolean isPending() {
         return measured && Arrays.stream(recovered).anyMatch(rounds -> rounds < 0);
     }
 
     /**
-     * Returns what happened, with the number of agents that each fault hit.
+     * Returns the injected faults, with the number of agents that each affected.
      *
-     * @param isTimeUp whether the run has had all the rounds that it may
+     * @param isTimeUp whether the run has reached its round limit
      */
     List<Incident> incidents(FaultInjector injector, boolean isTimeUp) {
         long unseen = measured && isTimeUp ? Incident.NOT_RECOVERED : Incident.NOT_MEASURED;
@@ -84,7 +84,7 @@ final class Recovery {
         return incidents;
     }
 
-    /** Returns the faults that the swarm did not get over in time, if the scenario expects that. */
+    /** Returns the faults from which the swarm did not recover in the expected time. */
     List<Violation> violations() {
         List<Violation> late = new ArrayList<>();
         for (int number = 0; within > 0 && number < recovered.length; number++) {

@@ -7,34 +7,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run has shown.
+ * The result of a run.
  *
- * @param scenario its name
- * @param agents agents that ran from the start
- * @param places agents that could ever be, those that joined later included
- * @param fanout contacts per round; 0 for tuned by the agents
- * @param loss the share of datagrams lost at the start
- * @param rounds of the update that took longest, to the shares of the live agents
- * @param updates the rounds of all updates
- * @param elapsedRounds rounds that the whole run took
- * @param datagramsPerAgent datagrams sent since the first write, lost ones included
- * @param payloadsPerAgent entries that arrived since then
- * @param bytesPerAgent bytes of these datagrams, without the network's own headers
- * @param heapBytesPerAgent the heap in use at the end of the run after a collection, less what was in use before the
- *     swarm was made, and less the mail's chunks: agents, what they hold and believe, their timers
- * @param mailBytesPerAgent the chunks that datagrams under way needed at their peak
- * @param events inputs that agents worked on: datagrams, timers, commands
- * @param cpuNanosPerEvent processor time of all threads, per event, their waiting for each other included
- * @param wallSeconds from the first write to the last round
- * @param totalSeconds of the whole run, with preparing the swarm
- * @param swarmSeconds the time that passed for the swarm
- * @param runHash a fingerprint of every input of every agent and of what each holds at the end
- * @param costs what spreading along the tree has cost, the rounds after the last update was held by all included; null in a
- *     flat swarm
- * @param growth what forming the tree has cost; null where nothing is expected of its groups
- * @param tracing what became of every operation
- * @param aftermath what became of faults and writes
- * @param violations invariants and expectations that did not hold
+ * @param scenario the scenario's name
+ * @param agents the number of initial agents
+ * @param places the maximum number of agents, including those that joined later
+ * @param fanout contacts per round; 0 if the agents tune it
+ * @param loss the initial fraction of datagrams lost
+ * @param rounds the rounds that the slowest update took to reach fractions of the live agents
+ * @param updates the distribution of rounds over all updates
+ * @param elapsedRounds the length of the run in rounds
+ * @param datagramsPerAgent datagrams sent since the first write, including lost ones
+ * @param payloadsPerAgent entries received since the first write
+ * @param bytesPerAgent the size of those datagrams, without IP and UDP headers
+ * @param heapBytesPerAgent the heap used by agents, their state, rosters and timers: live heap after a final
+ *     collection, less the heap before the swarm was created and the buffers for datagrams in flight
+ * @param mailBytesPerAgent the peak size of the buffers for datagrams in flight
+ * @param events the number of inputs processed: datagrams, timers and commands
+ * @param cpuNanosPerEvent CPU time of all threads per input, including spinning at barriers
+ * @param wallSeconds wall-clock time from the first write to the last round
+ * @param totalSeconds wall-clock time of the entire run, including set-up
+ * @param swarmSeconds elapsed simulated time
+ * @param runHash a fingerprint of every agent's inputs and final state
+ * @param costs the cost of dissemination along the tree, including the rounds after the last update reached all agents;
+ *     null in a flat swarm
+ * @param growth the cost of forming the tree; null if the scenario has no expectation about groups
+ * @param tracing the tracing outcome of every operation
+ * @param aftermath the outcome of faults and writes
+ * @param violations the violated invariants and expectations
  */
 public record Result(
         String scenario,

@@ -1,7 +1,7 @@
 package io.murmur.sim.run;
 
 /**
- * Rounds until a share of the live agents held an update, or -1 if that never happened.
+ * The rounds that an update took to reach a fraction of the live agents, or -1 if it never did.
  *
  * @param p50 half of them
  * @param p99 99 %

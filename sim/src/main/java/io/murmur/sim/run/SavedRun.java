@@ -12,25 +12,25 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A run in a file, to go on from.
+ * A checkpoint file from which a run can resume.
  *
- * @param version of this program, which must be that of the file
+ * @param version Murmur's version, which must match the file's
  */
 public record SavedRun(Path file, String version, Head head) {
     /**
-     * What is known of a saved run without reading its agents.
+     * The metadata of a checkpoint, which can be read without loading its agents.
      *
      * @param shardSize agents per shard
-     * @param round before which it was saved
-     * @param over whether that was its end
-     * @param whole whether the agents that were there from the start all run, and no others
+     * @param round the round before which it was saved
+     * @param over whether the run had finished
+     * @param whole whether exactly the initial agents were running
      */
     public record Head(Scenario scenario, long seed, int shardSize, long round, boolean over, boolean whole) {}
 
     /**
-     * Looks into a file.
+     * Validates a checkpoint and reads its header.
      *
-     * @throws SnapshotException if no run can go on from it
+     * @throws SnapshotException if no run can resume from it
      */
     public static SavedRun open(Path file, String version) {
         try (Input input = input(file, version)) {
@@ -48,7 +48,7 @@ public record SavedRun(Path file, String version, Head head) {
         }
     }
 
-    /** Opens the file again, behind the head. */
+    /** Reopens the file, positioned after the header. */
     Input content(ObjectGraph graph) {
         Input input = input(file, version);
         graph.<Head>read(input);
@@ -56,15 +56,14 @@ public record SavedRun(Path file, String version, Head head) {
     }
 
     /**
-     * Returns another scenario as it happens among the agents of this run: its writes, faults and expectations, with its
-     * fanout and loss.
+     * Applies another scenario's workload, faults, expectations, fanout and loss to this run's agents.
      *
-     * @throws SnapshotException if it cannot begin here
+     * @throws SnapshotException if the scenario cannot start from this checkpoint
      */
     public Scenario next(Scenario other) {
         for (Fault fault : head.scenario.faults()) {
-            if (fault.from() < head.round && fault.to() >= head.round) { // it ends when its last round is over
-                throw new SnapshotException("was saved while a fault lasted, so only its own scenario can go on");
+            if (fault.from() < head.round && fault.to() >= head.round) { // a fault is lifted only after its last round
+                throw new SnapshotException("was saved during a fault, so only its own scenario can resume from it");
             }
         }
         if (other.places() > other.agents()) {

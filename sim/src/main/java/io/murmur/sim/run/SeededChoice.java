@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Makes random choices. They are a function of the seed, the purpose and the round, and never depend on threads. */
+/** Makes random choices that depend only on the seed, the purpose and the round, never on thread scheduling. */
 final class SeededChoice {
     private static final int TRIES = 64;
 
@@ -23,37 +23,37 @@ final class SeededChoice {
     private final long seed;
 
     /**
-     * Makes the choices of one purpose.
+     * Creates an independent source of choices.
      *
-     * @param purpose a number that no other purpose has
+     * @param purpose a constant that is unique to the caller
      */
     SeededChoice(Swarm swarm, long purpose) {
         this.swarm = swarm;
         this.seed = mix(swarm.plan().seed(), purpose);
     }
 
-    /** Returns where a fault strikes. */
+    /** Returns the area that a fault affects. */
     Area area(Fault fault) {
         return Area.of(swarm.plan().conditions().regions(), fault.regions());
     }
 
-    long luck(long round, long number) {
+    long randomBits(long round, long number) {
         return mix(seed, round, number);
     }
 
-    static int below(long luck, int bound) {
-        return (int) (SplitMix64.unit(luck) * bound);
+    static int below(long randomBits, int bound) {
+        return (int) (SplitMix64.unit(randomBits) * bound);
     }
 
-    /** Returns a running member of the swarm, or -1 if hardly any runs. */
-    int member(long luck) {
-        return member(luck, swarm.places());
+    /** Returns a random ready member, or -1 if there is none. */
+    int member(long randomBits) {
+        return member(randomBits, swarm.places());
     }
 
-    /** Returns a running member with an index below a bound, or -1. */
-    private int member(long luck, int bound) {
+    /** Returns a random ready member with an index below {@code bound}, or -1. */
+    private int member(long randomBits, int bound) {
         for (int i = 0; i < TRIES; i++) {
-            int index = below(mix(luck, i), bound);
+            int index = below(mix(randomBits, i), bound);
             if (ready(index)) {
                 return index;
             }
@@ -68,19 +68,19 @@ final class SeededChoice {
 
     private boolean ready(int index) {
         Agent agent = swarm.agent(index);
-        return agent != null && swarm.running(index) && !swarm.halted(index) && agent.lifecycle() == Lifecycle.READY;
+        return agent != null && swarm.running(index) && !swarm.paused(index) && agent.lifecycle() == Lifecycle.READY;
     }
 
-    /** Returns different running members. There are fewer than {@code count} if not so many run. */
-    List<Integer> members(long luck, int count) {
-        return members(luck, count, swarm.places());
+    /** Returns up to {@code count} distinct ready members. */
+    List<Integer> members(long randomBits, int count) {
+        return members(randomBits, count, swarm.places());
     }
 
-    /** Returns different running members with an index below a bound. */
-    List<Integer> members(long luck, int count, int bound) {
+    /** Returns up to {@code count} distinct ready members with indices below {@code bound}. */
+    List<Integer> members(long randomBits, int count, int bound) {
         List<Integer> members = new ArrayList<>();
         for (int i = 0; i < TRIES && members.size() < count; i++) {
-            int member = member(mix(luck, i), bound);
+            int member = member(mix(randomBits, i), bound);
             if (member >= 0 && !members.contains(member)) {
                 members.add(member);
             }
@@ -88,15 +88,15 @@ final class SeededChoice {
         return members;
     }
 
-    /** Returns that many different running members of an area, or all of them if there are not so many. */
-    List<Integer> exactly(long luck, int count, Area area) {
-        List<Integer> members = area.isWorld() ? members(luck, count) : new ArrayList<>();
+    /** Returns {@code count} distinct ready members of an area, or all of them if there are fewer. */
+    List<Integer> exactly(long randomBits, int count, Area area) {
+        List<Integer> members = area.isWorld() ? members(randomBits, count) : new ArrayList<>();
         if (members.size() < count) {
             Set<Integer> found = new HashSet<>(members);
             IntStream.range(0, swarm.places())
                     .filter(index -> !found.contains(index) && area.contains(index) && ready(index))
                     .boxed()
-                    .sorted(Comparator.comparingLong(index -> mix(luck, TRIES, index)))
+                    .sorted(Comparator.comparingLong(index -> mix(randomBits, TRIES, index)))
                     .limit(count - members.size())
                     .forEach(members::add);
         }

@@ -6,7 +6,7 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.check.Bounds;
 import io.murmur.sim.check.Checkers;
-import io.murmur.sim.check.NobodySendsTooMuch;
+import io.murmur.sim.check.SendRateChecker;
 import io.murmur.sim.check.SwarmView;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
@@ -27,12 +27,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a scenario. In each round it brings faults about, lets applications write, lets an interval pass, and checks the
- * swarm.
+ * Runs a scenario. Each round injects faults, applies the workload, advances time by one interval and runs the
+ * checkers.
  */
 public final class Simulation {
     private static final int CHECKED_EVERY_ROUND_MAX = 100_000;
-    /** After so many rounds, a tree counts as one that never becomes quiet. */
+    /** The maximum number of rounds to wait for a tree to become quiet. */
     private static final int QUIET_ROUNDS_MAX = 60;
 
     private static final double NANOS = 1e9;
@@ -42,166 +42,162 @@ public final class Simulation {
     private final Scenario scenario;
     private final Options options;
     private final Swarm swarm;
-    private final RunWatchers watchers;
+    private final RunMonitors watchers;
     private final UpdateTracker tracker;
-    private final Chronicler chronicler;
-    private final Writers writers;
+    private final Chronicler observer;
+    private final WorkloadDriver writers;
     private final FaultInjector injector;
     private final ExpectationChecks checks;
     private final Checkers checkers;
     private final SwarmView view;
-    private final @Nullable NobodySendsTooMuch shares;
+    private final @Nullable SendRateChecker sendRate;
     private long disturbed;
     private final QuietDetector quiet;
-    private boolean begun;
-    private long begunRound;
+    private boolean writing;
+    private long firstWriteRound;
     private boolean settled;
     private Figures before;
     private long wallNanos;
     private long cpuNanos;
     private Growth growth = Growth.NONE;
 
-    private Simulation(Scenario scenario, Options options, Swarm swarm, RunWatchers watchers, Chronicler chronicler) {
+    private Simulation(Scenario scenario, Options options, Swarm swarm, RunMonitors watchers, Chronicler observer) {
         this.scenario = scenario;
         this.options = options;
         this.swarm = swarm;
         this.watchers = watchers;
         this.tracker = watchers.tracker();
-        this.chronicler = chronicler;
-        watchers.patterns().begins(swarm);
+        this.observer = observer;
+        watchers.patterns().attach(swarm);
         before = swarm.figures();
         quiet = new QuietDetector(swarm);
-        EndedKeys ended = scenario.workload().ending() > 0 ? new EndedKeys(scenario, swarm) : null;
-        writers = new Writers(scenario.workload(), swarm, tracker, ended);
+        ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
+        writers = new WorkloadDriver(scenario.workload(), swarm, tracker, expiries);
         injector = new FaultInjector(scenario, swarm, watchers.falseDeaths(), watchers.lies());
         view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed);
-        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, ended);
+        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries);
         Settings settings = swarm.plan().settings();
         boolean faults = !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
-        shares = shares(scenario.hierarchy());
+        sendRate = sendRate(scenario.hierarchy());
         checkers = new Checkers(
                 Bounds.of(settings, scenario.places(), scenario.network().lossMost(), faults, scenario.doubted())
-                        .withSlowness((shares == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
-                shares == null ? List.of() : List.of(shares));
+                        .withSlowness(
+                                (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
+                sendRate == null ? List.of() : List.of(sendRate));
     }
 
-    private static @Nullable NobodySendsTooMuch shares(@Nullable HierarchySettings hierarchy) {
+    private static @Nullable SendRateChecker sendRate(@Nullable HierarchySettings hierarchy) {
         return hierarchy == null
                 ? null
-                : new NobodySendsTooMuch(
+                : new SendRateChecker(
                         hierarchy.spread().payloadsMax(), hierarchy.spread().datagramsMax());
     }
 
-    /** Runs a scenario to its end, and returns its result. */
+    /** Runs a scenario to completion and returns its result. */
     public static Result play(Scenario scenario, Options options, Progress progress) {
         return play(scenario, options, progress, (first, count) -> EventSink.none());
     }
 
-    /** Runs a scenario as {@link #play(Scenario, Options, Progress)} does, and saves it. */
-    public static Result play(Scenario scenario, Options options, Progress progress, Checkpointer keeper) {
-        Witness witness = Witness.silent((first, count) -> EventSink.none());
-        return play(scenario, options, progress, witness, Chronicler.NONE, keeper);
+    /** Runs a scenario and saves a checkpoint. */
+    public static Result play(Scenario scenario, Options options, Progress progress, Checkpointer checkpointer) {
+        Witness telemetry = Witness.silent((first, count) -> EventSink.none());
+        return play(scenario, options, progress, telemetry, Chronicler.NONE, checkpointer);
     }
 
-    /**
-     * Runs a scenario as {@link #play(Scenario, Options, Progress)} does, with watchers of every event of every agent.
-     */
+    /** Runs a scenario and passes every agent's events to {@code watchers}. */
     public static Result play(Scenario scenario, Options options, Progress progress, EventSink.Factory watchers) {
         return play(scenario, options, progress, Witness.silent(watchers));
     }
 
-    /**
-     * Runs a scenario as {@link #play(Scenario, Options, Progress)} does, with a witness that reports what every agent
-     * does.
-     */
-    public static Result play(Scenario scenario, Options options, Progress progress, Witness witness) {
-        return play(scenario, options, progress, witness, Chronicler.NONE);
+    /** Runs a scenario with telemetry. */
+    public static Result play(Scenario scenario, Options options, Progress progress, Witness telemetry) {
+        return play(scenario, options, progress, telemetry, Chronicler.NONE);
     }
 
-    /** Runs a scenario as {@link #play(Scenario, Options, Progress, Witness)} does, and has it followed closely. */
+    /** Runs a scenario with telemetry and an observer. */
     public static Result play(
-            Scenario scenario, Options options, Progress progress, Witness witness, Chronicler chronicler) {
-        return play(scenario, options, progress, witness, chronicler, Checkpointer.none());
+            Scenario scenario, Options options, Progress progress, Witness telemetry, Chronicler observer) {
+        return play(scenario, options, progress, telemetry, observer, Checkpointer.none());
     }
 
-    /** Runs a scenario as {@link #play(Scenario, Options, Progress, Witness, Chronicler)} does, and saves it. */
+    /** Runs a scenario with telemetry and an observer, and saves a checkpoint. */
     public static Result play(
             Scenario scenario,
             Options options,
             Progress progress,
-            Witness witness,
-            Chronicler chronicler,
-            Checkpointer keeper) {
+            Witness telemetry,
+            Chronicler observer,
+            Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
         long heap = heap();
         Plan plan = plan(scenario, options);
         UpdateTracker tracker =
-                new UpdateTracker(scenario.steady() && scenario.workload().distinct(), chronicler);
-        RunWatchers watchers = RunWatchers.of(scenario, plan, tracker);
-        try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, witness, chronicler))) {
-            Simulation play = new Simulation(scenario, options, swarm, watchers, chronicler);
-            chronicler.begins(swarm);
-            play.run(progress, keeper);
-            Result result = play.result(startNanos, heap, witness);
-            keeper.look(play, swarm.rounds(), true);
-            chronicler.ends(swarm);
+                new UpdateTracker(scenario.steady() && scenario.workload().distinct(), observer);
+        RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
+        try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
+            Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
+            observer.begins(swarm);
+            simulation.runRounds(progress, checkpointer);
+            Result result = simulation.result(startNanos, heap, telemetry);
+            checkpointer.saveIfDue(simulation, swarm.rounds(), true);
+            observer.ends(swarm);
             return result;
         }
     }
 
     /**
-     * Goes on from a saved run.
+     * Resumes from a checkpoint.
      *
-     * @param next what happens from now on, or null for the rest of the run's own scenario
+     * @param next the scenario to run from here, or null to finish the saved one
      */
     public static Result resume(
-            SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer keeper) {
+            SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
         long heap = heap();
-        Witness witness = Witness.silent((first, count) -> EventSink.none());
+        Witness telemetry = Witness.silent((first, count) -> EventSink.none());
         ObjectGraph graph = Swarm.graph();
         try (Input from = saved.content(graph)) {
-            graph.know(options);
-            graph.know(Chronicler.NONE);
-            RunWatchers watchers = graph.read(from);
+            graph.registerExternal(options);
+            graph.registerExternal(Chronicler.NONE);
+            RunMonitors watchers = graph.read(from);
             Scenario old = saved.head().scenario();
             Plan plan = plan(old, next == null ? old : next, options);
             if (next != null) {
                 boolean counted =
                         saved.head().whole() && next.steady() && next.workload().distinct();
-                watchers = RunWatchers.of(next, plan, new UpdateTracker(counted, Chronicler.NONE));
+                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, Chronicler.NONE));
             }
-            EventSink.Factory sinks = watchers.sinks(next == null ? old : next, witness, Chronicler.NONE);
+            EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, Chronicler.NONE);
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
-                Simulation play = next == null ? graph.read(from) : anew(next, options, swarm, watchers);
-                watchers.patterns().begins(swarm);
-                play.run(progress, keeper);
-                Result result = play.result(startNanos, heap, witness);
-                keeper.look(play, swarm.rounds(), true);
+                Simulation simulation = next == null ? graph.read(from) : startScenario(next, options, swarm, watchers);
+                watchers.patterns().attach(swarm);
+                simulation.runRounds(progress, checkpointer);
+                Result result = simulation.result(startNanos, heap, telemetry);
+                checkpointer.saveIfDue(simulation, swarm.rounds(), true);
                 return result;
             }
         }
     }
 
-    private static Simulation anew(Scenario next, Options options, Swarm swarm, RunWatchers watchers) {
-        swarm.begin();
+    private static Simulation startScenario(Scenario next, Options options, Swarm swarm, RunMonitors watchers) {
+        swarm.startScenario();
         swarm.conditions(next.network().conditions(options.seed()));
-        Simulation play = new Simulation(next, options, swarm, watchers, Chronicler.NONE);
-        if (play.shares != null) {
-            play.shares.begin(play.view);
+        Simulation simulation = new Simulation(next, options, swarm, watchers, Chronicler.NONE);
+        if (simulation.sendRate != null) {
+            simulation.sendRate.resetBaseline(simulation.view);
         }
-        return play;
+        return simulation;
     }
 
-    /** Writes the run between two rounds, with its agents. */
+    /** Writes a checkpoint, including the agents. Must be called between rounds. */
     void write(ObjectGraph graph, Output to, boolean over) {
         boolean whole = scenario.bootstrap() == Bootstrap.KNOWN
                 && IntStream.range(0, swarm.places())
                         .allMatch(index -> UpdateTracker.live(swarm, index) == index < scenario.agents());
         graph.write(
                 to, new SavedRun.Head(scenario, options.seed(), swarm.plan().shardSize(), swarm.rounds(), over, whole));
-        graph.know(options);
-        graph.know(chronicler);
+        graph.registerExternal(options);
+        graph.registerExternal(observer);
         graph.write(to, watchers);
         swarm.write(graph, to);
         graph.write(to, this);
@@ -212,9 +208,9 @@ public final class Simulation {
     }
 
     /**
-     * Returns what a swarm is made of.
+     * Returns the plan for the swarm that {@code scenario} creates.
      *
-     * @param now what happens in it from now on
+     * @param now the scenario that runs from here, which supplies the settings and the network
      */
     private static Plan plan(Scenario scenario, Scenario now, Options options) {
         return new Plan(
@@ -235,15 +231,15 @@ public final class Simulation {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    private void run(Progress progress, Checkpointer keeper) {
+    private void runRounds(Progress progress, Checkpointer checkpointer) {
         while (!settled && swarm.rounds() < scenario.roundsMax()) {
-            keeper.look(this, swarm.rounds(), false);
+            checkpointer.saveIfDue(this, swarm.rounds(), false);
             round();
-            tracker.look(swarm);
-            checks.look(injector);
-            grow();
+            tracker.poll(swarm);
+            checks.check(injector);
+            recordGrowth();
             check();
-            chronicler.passed(swarm);
+            observer.passed(swarm);
             progress.passed(swarm.rounds(), scenario.roundsMax(), tracker.holders(), tracker.live());
             settled = swarm.rounds() > scenario.calmFrom() && checks.settled();
         }
@@ -252,35 +248,35 @@ public final class Simulation {
     private void round() {
         long cpu = swarm.figures().cpuNanos();
         long wall = System.nanoTime();
-        boolean struck = injector.strike();
+        boolean injected = injector.inject();
         boolean wrote = writers.write();
-        if (struck || wrote) {
+        if (injected || wrote) {
             disturbed = swarm.rounds();
         }
-        if (wrote && !begun) {
-            begun = true;
-            begunRound = swarm.rounds();
+        if (wrote && !writing) {
+            writing = true;
+            firstWriteRound = swarm.rounds();
             before = swarm.figures();
             wallNanos = 0;
         }
         swarm.settle();
-        checkers.glance(view); // what was just done belongs to the last interval
+        checkers.checkCheap(view); // the commands above count towards the previous interval
         swarm.advance();
         wallNanos += System.nanoTime() - wall;
         cpuNanos += swarm.figures().cpuNanos() - cpu;
     }
 
-    /** Notes when the groups and the tree were first complete. */
-    private void grow() {
+    /** Records when the groups and the tree were first complete. */
+    private void recordGrowth() {
         if (checks.areGroups() && growth.groups().rounds() < 0) {
-            growth = new Growth(landmark(), growth.tree());
+            growth = new Growth(milestone(), growth.tree());
         }
         if (checks.isOneTree() && growth.tree().rounds() < 0) {
-            growth = new Growth(growth.groups(), landmark());
+            growth = new Growth(growth.groups(), milestone());
         }
     }
 
-    private Growth.Landmark landmark() {
+    private Growth.Landmark milestone() {
         Figures now = swarm.figures();
         double agents = scenario.places();
         return new Growth.Landmark(
@@ -291,32 +287,29 @@ public final class Simulation {
     }
 
     private void check() {
-        quiet.listen();
+        quiet.poll();
         if (scenario.places() <= CHECKED_EVERY_ROUND_MAX) {
-            checkers.look(view);
+            checkers.check(view);
         }
     }
 
-    /**
-     * Returns the result. The run of a tree may go on until no agent speaks of entries any more, in order to measure
-     * what that costs.
-     */
-    private Result result(long startNanos, long heapBefore, Witness witness) {
-        checkers.glance(view);
+    /** Returns the result. A tree may first run on until it is quiet, to measure the full cost of dissemination. */
+    private Result result(long startNanos, long heapBefore, Witness telemetry) {
+        checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.figures().mailBytes();
         double heapBytes = Math.max(0, heap() - heapBefore - mailBytes) * perAgent;
         if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
-            checkers.look(view);
+            checkers.check(view);
         }
         Figures figures = swarm.figures();
         long elapsed = swarm.rounds();
         long hash = swarm.hash();
         List<Violation> missed = checks.violations();
-        Costs costs = shares == null ? null : costs(shares);
+        Costs costs = sendRate == null ? null : costs(sendRate);
         List<Violation> found = violations(missed);
         awaitRecovery();
-        TracingResult tracing = witness.account(swarm.figures().operations());
+        TracingResult tracing = telemetry.account(swarm.figures().operations());
         return new Result(
                 scenario.name(),
                 scenario.agents(),
@@ -342,48 +335,48 @@ public final class Simulation {
                 costs,
                 scenario.expectations().groupsWithinRounds() > 0 ? growth : null,
                 tracing,
-                aftermath(),
+                faultSummary(),
                 withDiscrepancies(found, tracing));
     }
 
-    /** Goes on until the swarm is over each fault. These rounds are outside the run's figures, hash and checks. */
+    /** Continues until the swarm has recovered from every fault. These rounds affect no counters, hash or checks. */
     private void awaitRecovery() {
         Recovery recovery = checks.recovery();
         while (options.end() == Options.End.QUIET && recovery.isPending() && swarm.rounds() < scenario.roundsMax()) {
-            injector.strike();
+            injector.inject();
             swarm.settle();
             swarm.advance();
-            recovery.look(injector);
-            chronicler.passed(swarm);
+            recovery.check(injector);
+            observer.passed(swarm);
         }
     }
 
-    private Aftermath aftermath() {
+    private Aftermath faultSummary() {
         return new Aftermath(
                 scenario.summary(),
                 checks.recovery().incidents(injector, swarm.rounds() >= scenario.roundsMax()),
                 tracker.written(),
                 tracker.gone(swarm),
-                swarm.lies(),
+                swarm.forgeries(),
                 watchers.lies().count());
     }
 
-    private Costs costs(NobodySendsTooMuch counted) {
+    private Costs costs(SendRateChecker counted) {
         boolean waits = settled && options.end() == Options.End.QUIET;
         for (int i = 0; waits && !quiet.quiet() && i < QUIET_ROUNDS_MAX; i++) {
             swarm.advance();
             check();
-            checkers.glance(view);
-            checks.recovery().look(injector);
-            chronicler.passed(swarm);
+            checkers.checkCheap(view);
+            checks.recovery().check(injector);
+            observer.passed(swarm);
         }
         double perAgent = 1.0 / scenario.places();
         return new Costs(
-                settled && quiet.quiet() ? quiet.round() - begunRound : -1,
+                settled && quiet.quiet() ? quiet.round() - firstWriteRound : -1,
                 (quiet.figures().sent() - before.sent()) * perAgent,
                 (quiet.figures().payloads() - before.payloads()) * perAgent,
-                counted.datagramsMost(),
-                counted.payloadsMost(),
+                counted.datagramsPeak(),
+                counted.payloadsPeak(),
                 swarm.figures().events(EventKind.THROTTLED),
                 counted.payloadsMax());
     }

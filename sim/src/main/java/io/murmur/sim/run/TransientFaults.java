@@ -6,65 +6,68 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Faults of agents that pass: sleep, slowness, full disks and lies. The agents they hit are drawn when a fault begins. */
+/**
+ * Temporary agent faults: suspension, slowness, full disks and Byzantine behaviour. Their targets are selected when
+ * they start.
+ */
 final class TransientFaults {
     private final Swarm swarm;
     private final long intervalNanos;
-    private final Map<Integer, Hit> hits = new HashMap<>();
+    private final Map<Integer, Active> activeFaults = new HashMap<>();
 
-    /** A fault that lasts, and the agents that it hit. */
-    private record Hit(Fault fault, List<Integer> agents) {}
+    /** An active fault and its targets. */
+    private record Active(Fault fault, List<Integer> agents) {}
 
     TransientFaults(Swarm swarm) {
         this.swarm = swarm;
         this.intervalNanos = swarm.plan().settings().gossip().intervalNanos();
     }
 
-    /** Begins the fault with a number, which hits these agents. */
-    void begin(Fault fault, int number, List<Integer> agents) {
-        hits.put(number, new Hit(fault, agents));
+    /** Starts a fault on the given agents. */
+    void start(Fault fault, int number, List<Integer> agents) {
+        activeFaults.put(number, new Active(fault, agents));
         for (int index : agents) {
             switch (fault) {
-                case Fault.Sleep _ -> swarm.halt(index, false);
-                case Fault.FullDisk _ -> swarm.disk(index, true);
-                case Fault.Lie _ -> swarm.lie(index, true);
+                case Fault.Sleep _ -> swarm.pause(index, false);
+                case Fault.FullDisk _ -> swarm.setDiskFull(index, true);
+                case Fault.Lie _ -> swarm.setByzantine(index, true);
                 default -> {}
             }
         }
     }
 
-    /** Lets slow agents work only in one round of several. They take turns. */
-    void pass(Fault fault, int number, long round) {
-        Hit hit = hits.get(number);
-        if (!(fault instanceof Fault.Slow slow) || hit == null) {
+    /** Lets each slow agent run only one round in N, staggered by index. */
+    void tick(Fault fault, int number, long round) {
+        Active active = activeFaults.get(number);
+        if (!(fault instanceof Fault.Slow slow) || active == null) {
             return;
         }
-        for (int index : hit.agents()) {
-            if (swarm.asleep(index)) {
-                continue; // its machine does not work at all
+        for (int index : active.agents()) {
+            if (swarm.suspended(index)) {
+                continue; // a suspended machine does not run at all
             }
             if ((round + index) % slow.oneRoundIn() == 0) {
                 swarm.resume(index, 0);
             } else if (swarm.running(index)) {
-                swarm.halt(index, true);
+                swarm.pause(index, true);
             }
         }
     }
 
     /** Ends a fault. */
     void end(Fault fault, int number) {
-        Hit hit = hits.remove(number);
-        for (int index : hit == null ? List.<Integer>of() : hit.agents()) {
-            boolean sleeps = swarm.asleep(index);
-            boolean others = hits.values().stream()
+        Active active = activeFaults.remove(number);
+        for (int index : active == null ? List.<Integer>of() : active.agents()) {
+            boolean sleeps = swarm.suspended(index);
+            boolean others = activeFaults.values().stream()
                     .anyMatch(other -> other.fault().getClass() == fault.getClass()
                             && other.agents().contains(index));
             switch (fault) {
                 case Fault.Sleep sleep
                 when sleeps && !others -> swarm.resume(index, (sleep.to() - sleep.from()) * intervalNanos);
                 case Fault.Slow _ when !sleeps -> swarm.resume(index, 0);
-                case Fault.FullDisk _ when !others -> swarm.disk(index, false);
-                case Fault.Lie _ when !others -> swarm.lie(index, false);
+                case Fault.FullDisk _ when !others -> swarm.setDiskFull(index, false);
+                case Fault.Lie _ when !others -> swarm.setByzantine(index, false);
                 default -> {}
             }
         }

@@ -16,15 +16,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks when which share of the live agents held each update. If the same agents run all the time, and each update has
- * its own key, agents are counted as they take it in. Otherwise all agents are looked at after each round.
+ * Tracks how far each update has spread. If the population is fixed and every update has its own key, it counts agents
+ * as they apply an update. Otherwise it scans all agents after each round.
  */
 final class UpdateTracker {
     private static final double[] SHARES = {0.5, 0.99, 0.9999, 1};
 
     private final SpreadLog log = new SpreadLog();
     private final boolean counted;
-    private final Chronicler chronicler;
+    private final Chronicler observer;
     private final List<Update> all = new ArrayList<>();
     private final List<Update> open = new ArrayList<>();
     private long holders;
@@ -57,12 +57,12 @@ final class UpdateTracker {
             return writtenRound;
         }
 
-        /** Returns how many live agents held the update when they were last looked at. */
+        /** Returns how many live agents had the update at the last poll. */
         long holders() {
             return holders;
         }
 
-        /** Returns the rounds from the write until all live agents held it, or -1. */
+        /** Returns the rounds from the write until all live agents had it, or -1. */
         long rounds() {
             return reached[SHARES.length - 1];
         }
@@ -72,12 +72,12 @@ final class UpdateTracker {
         }
     }
 
-    /** The live agents that hold the same state. */
-    private static final class Camp {
+    /** The live agents that have the same state. */
+    private static final class Cohort {
         private final State state;
         private int size;
 
-        Camp(State state) {
+        Cohort(State state) {
             this.state = state;
         }
 
@@ -86,8 +86,11 @@ final class UpdateTracker {
             return held == null ? entry.version() <= state.watermark() : !entry.supersedes(held);
         }
 
-        /** Returns whether the entry is held. Its writer may have corrected the version, if a clock was wrong. */
-        private boolean keeps(Entry entry) {
+        /**
+         * Like {@link #holds}, but also accepts the same value at another version: a writer with a skewed clock
+         * corrects it.
+         */
+        private boolean holdsValue(Entry entry) {
             Entry held = state.get(entry.key());
             return holds(entry)
                     || (held != null && entry.kind() == Kind.INLINE && Arrays.equals(held.value(), entry.value()));
@@ -95,39 +98,39 @@ final class UpdateTracker {
     }
 
     /**
-     * Makes a tracker.
+     * Creates a tracker.
      *
-     * @param counted whether it is enough to count the agents that take an update in
-     * @param chronicler is told how many hold each update
+     * @param counted whether counting the agents that apply an update is sufficient
+     * @param observer receives the number of holders of each update
      */
-    UpdateTracker(boolean counted, Chronicler chronicler) {
+    UpdateTracker(boolean counted, Chronicler observer) {
         this.counted = counted;
-        this.chronicler = chronicler;
+        this.observer = observer;
     }
 
-    /** Returns the log that must see the agents' events. */
+    /** Returns the log, which must receive the agents' events. */
     SpreadLog log() {
         return log;
     }
 
     void wrote(Entry entry, long round, long nowNanos) {
-        Update update = new Update(entry, log.follow(entry), round, nowNanos);
+        Update update = new Update(entry, log.track(entry), round, nowNanos);
         all.add(update);
         open.add(update);
     }
 
-    /** Looks at what each agent holds after a round. */
-    void look(Swarm swarm) {
-        List<Camp> camps = counted ? List.of() : camps(swarm);
+    /** Updates the holder counts after a round. */
+    void poll(Swarm swarm) {
+        List<Cohort> cohorts = counted ? List.of() : cohorts(swarm);
         live = counted
                 ? swarm.plan().agents()
-                : camps.stream().mapToLong(camp -> camp.size).sum();
+                : cohorts.stream().mapToLong(cohort -> cohort.size).sum();
         for (Update update : open) {
-            holders = counted ? log.holders(update.number) : holders(camps, update.entry);
+            holders = counted ? log.holders(update.number) : holders(cohorts, update.entry);
             update.holders = holders;
             update.spreadNanos = Math.max(0, log.lastNanos(update.number) - update.writtenNanos);
             update.lost = holders == 0 && !isHeldAsleep(swarm, update.entry);
-            chronicler.held(update.entry, holders, live);
+            observer.held(update.entry, holders, live);
             for (int i = 0; i < SHARES.length; i++) {
                 if (update.reached[i] < 0 && holders >= Math.ceil(SHARES[i] * live) && holders > 0) {
                     update.reached[i] = swarm.rounds() - update.writtenRound;
@@ -137,57 +140,59 @@ final class UpdateTracker {
         open.removeIf(Update::done);
     }
 
-    /** Returns whether an agent holds the entry whose machine sleeps. It spreads the entry when it wakes up. */
+    /** Returns whether a suspended agent has the entry, and so will spread it when it resumes. */
     private static boolean isHeldAsleep(Swarm swarm, Entry entry) {
         for (int index = 0; index < swarm.places(); index++) {
             Agent agent = swarm.agent(index);
-            if (agent != null && swarm.running(index) && swarm.asleep(index) && new Camp(agent.state()).holds(entry)) {
+            if (agent != null
+                    && swarm.running(index)
+                    && swarm.suspended(index)
+                    && new Cohort(agent.state()).holds(entry)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static long holders(List<Camp> camps, Entry entry) {
+    private static long holders(List<Cohort> cohorts, Entry entry) {
         long sum = 0;
-        for (Camp camp : camps) {
-            sum += camp.holds(entry) ? camp.size : 0;
+        for (Cohort cohort : cohorts) {
+            sum += cohort.holds(entry) ? cohort.size : 0;
         }
         return sum;
     }
 
-    private static List<Camp> camps(Swarm swarm) {
-        Map<Hash, Camp> camps = new LinkedHashMap<>();
+    private static List<Cohort> cohorts(Swarm swarm) {
+        Map<Hash, Cohort> cohorts = new LinkedHashMap<>();
         for (int index = 0; index < swarm.places(); index++) {
             Agent agent = swarm.agent(index);
             if (agent != null && live(swarm, index)) {
-                camps.computeIfAbsent(agent.state().root(), root -> new Camp(agent.state())).size++;
+                cohorts.computeIfAbsent(agent.state().root(), root -> new Cohort(agent.state())).size++;
             }
         }
-        return List.copyOf(camps.values());
+        return List.copyOf(cohorts.values());
     }
 
     /**
-     * Returns the round up to which all live agents hold everything written. Updates that ended with their last holder do
-     * not count.
+     * Returns the round before which all live agents have every write. Updates lost with their last holder are ignored.
      */
     long heldBefore(Swarm swarm) {
-        List<Camp> camps = camps(swarm);
+        List<Cohort> cohorts = cohorts(swarm);
         return updates().stream()
-                .filter(update -> !camps.stream().allMatch(camp -> camp.keeps(update.entry)))
+                .filter(update -> !cohorts.stream().allMatch(cohort -> cohort.holdsValue(update.entry)))
                 .mapToLong(Update::writtenRound)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns how many updates are held by no live agent any more, though they were written. */
+    /** Returns the number of written updates that no live agent has any more. */
     long gone(Swarm swarm) {
         if (counted) {
             return (long) all.size() - updates().size();
         }
-        List<Camp> camps = camps(swarm);
+        List<Cohort> cohorts = cohorts(swarm);
         return all.stream()
-                .filter(update -> camps.stream().noneMatch(camp -> camp.keeps(update.entry)))
+                .filter(update -> cohorts.stream().noneMatch(cohort -> cohort.holdsValue(update.entry)))
                 .count();
     }
 
@@ -196,17 +201,17 @@ final class UpdateTracker {
         return all.size();
     }
 
-    /** Returns whether an agent runs on a machine that is awake, and means to stay. */
+    /** Returns whether an agent is running, not suspended and not leaving. */
     static boolean live(Swarm swarm, int index) {
         Agent agent = swarm.agent(index);
         return agent != null
                 && swarm.running(index)
-                && !swarm.asleep(index)
+                && !swarm.suspended(index)
                 && agent.lifecycle() != Lifecycle.LEAVING
                 && agent.lifecycle() != Lifecycle.LEFT;
     }
 
-    /** Returns whether every update was held by all live agents, or was lost with the last agent that held it. */
+    /** Returns whether every update has reached all live agents or was lost with its last holder. */
     boolean settled() {
         return open.isEmpty();
     }
@@ -215,7 +220,7 @@ final class UpdateTracker {
         return open;
     }
 
-    /** Returns the updates that were lost with their holders, or that took longer than so many rounds up to a round. */
+    /** Returns the updates that were lost or, as of {@code round}, have taken more than {@code rounds} rounds. */
     List<Update> overdue(int rounds, long round) {
         return all.stream()
                 .filter(update -> update.lost
@@ -229,7 +234,7 @@ final class UpdateTracker {
         return all.stream().filter(update -> !update.lost).toList();
     }
 
-    /** Returns how many live agents held the update that was looked at last. */
+    /** Returns how many live agents had the most recently polled update. */
     long holders() {
         return holders;
     }
@@ -254,7 +259,7 @@ final class UpdateTracker {
                         .orElse(-1));
     }
 
-    /** Returns the rounds of the update that took longest. */
+    /** Returns the rounds of the slowest update. */
     Rounds slowest() {
         @Nullable Update slowest = null;
         for (Update update : updates()) {

@@ -3,20 +3,20 @@ package io.murmur.sim.run;
 import java.util.Arrays;
 
 /**
- * Rounds from the write until all live agents held it, over all updates of a run.
+ * The distribution of the rounds that a run's updates took to reach all live agents.
  *
- * @param count updates
- * @param held how many of them all live agents came to hold
- * @param p50 the least value that at least half of these do not exceed; -1 if there are none, as in the next two
- * @param p99 the same of 99 %
- * @param max the longest
- * @param maxNanos the longest time until the last agent took one of these in
+ * @param count the number of updates
+ * @param held how many of them reached all live agents
+ * @param p50 the median; this and the next two are -1 if {@code held} is 0
+ * @param p99 the 99th percentile
+ * @param max the maximum
+ * @param maxNanos the longest time from a write until the last agent applied it
  */
 public record Updates(int count, int held, long p50, long p99, long max, long maxNanos) {
     /**
-     * Returns the distribution over so many updates.
+     * Returns the distribution over {@code count} updates.
      *
-     * @param rounds the rounds of each update that all live agents came to hold
+     * @param rounds the rounds of each update that reached all live agents
      */
     static Updates of(int count, long[] rounds, long maxNanos) {
         if (rounds.length == 0) {

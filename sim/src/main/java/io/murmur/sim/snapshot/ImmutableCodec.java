@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes the collections that {@link List#of}, {@link Set#of} and {@link Map#of} make, and makes equal ones. */
+/** Serialises the collections returned by {@link List#of}, {@link Set#of} and {@link Map#of}. */
 final class ImmutableCodec extends Serializer<Object> {
     @Override
     public void write(Kryo kryo, Output output, Object object) {

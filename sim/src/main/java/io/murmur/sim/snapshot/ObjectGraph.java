@@ -18,17 +18,17 @@ import org.objenesis.strategy.InstantiatorStrategy;
 import org.objenesis.strategy.StdInstantiatorStrategy;
 
 /**
- * Objects with everything that they refer to, written in pieces and read in the same order. Fields are found by
- * reflection, so a new one needs nothing here. An object that several refer to stays one object.
+ * Serialises an object graph in pieces, which must be read in the order in which they were written. Fields are found by
+ * reflection, so adding one needs no change here. Shared references are preserved.
  */
 public final class ObjectGraph {
     private final References references;
     private final Kryo kryo;
 
     /**
-     * Begins a graph.
+     * Creates an empty graph.
      *
-     * @param parts tells the classes whose objects belong to one agent only
+     * @param parts matches the classes whose instances belong to a single agent
      */
     public ObjectGraph(Predicate<Class<?>> parts) {
         references = new References(parts);
@@ -37,26 +37,26 @@ public final class ObjectGraph {
         kryo.setRegistrationRequired(false);
         kryo.setInstantiatorStrategy(new Instantiation());
         SerializerFactory.FieldSerializerFactory fields = new SerializerFactory.FieldSerializerFactory();
-        fields.getConfig().setIgnoreSyntheticFields(false); // those hold what an inner class belongs to
+        fields.getConfig().setIgnoreSyntheticFields(false); // they reference an inner class's outer instance
         kryo.setDefaultSerializer(fields);
-        Log.set(Log.LEVEL_ERROR); // it warns that it makes functions again in its second way, which does as well
+        Log.set(Log.LEVEL_ERROR); // Kryo warns when it restores lambdas by its fallback, which works too
         kryo.register(ClosureSerializer.Closure.class, new ClosureSerializer());
     }
 
-    /** Chooses how the objects of a class are written. */
+    /** Selects the serializer for each class. */
     private static final class Codecs extends Kryo {
         Codecs(References references) {
             super(new DefaultClassResolver(), references);
         }
 
         @Override
-        @SuppressWarnings("rawtypes") // as Kryo has it
+        @SuppressWarnings("rawtypes") // Kryo's signature
         public Serializer<?> getDefaultSerializer(Class type) {
             if (type.isRecord()) {
                 return new RecordCodec(type);
             }
             if (type == Hasher.class) {
-                return new Anew();
+                return new HasherCodec();
             }
             return type.getName().startsWith("java.util.ImmutableCollections$")
                     ? new ImmutableCodec()
@@ -64,11 +64,11 @@ public final class ObjectGraph {
         }
     }
 
-    /** Makes another hasher, since one has nothing to remember. */
-    private static final class Anew extends Serializer<Hasher> {
+    /** Restores a hasher as a new instance, since it has no state to save. */
+    private static final class HasherCodec extends Serializer<Hasher> {
         @Override
         public void write(Kryo kryo, Output output, Hasher hasher) {
-            // there is nothing to write
+            // no state
         }
 
         @Override
@@ -77,43 +77,43 @@ public final class ObjectGraph {
         }
     }
 
-    /** Makes collections by their constructors, and all others without. */
+    /** Instantiates JDK classes through their constructors, and all others without. */
     private static final class Instantiation implements InstantiatorStrategy {
-        private final InstantiatorStrategy usual = new DefaultInstantiatorStrategy(new StdInstantiatorStrategy());
+        private final InstantiatorStrategy standard = new DefaultInstantiatorStrategy(new StdInstantiatorStrategy());
 
         @Override
         public <T> ObjectInstantiator<T> newInstantiatorOf(Class<T> type) {
             return type.getName().startsWith("java.")
-                    ? usual.newInstantiatorOf(type)
+                    ? standard.newInstantiatorOf(type)
                     : new UnsafeFactoryInstantiator<>(type);
         }
     }
 
     /**
-     * Names an object that is not written, since the program that reads has its own. Both must name the same objects in
-     * the same order.
+     * Registers an object that is not written, because the reader has its own. Writer and reader must register the same
+     * objects in the same order.
      */
-    public void know(Object object) {
-        references.know(object);
+    public void registerExternal(Object object) {
+        references.registerExternal(object);
         if (object.getClass().isHidden() && kryo.getClassResolver().getRegistration(object.getClass()) == null) {
-            kryo.register(object.getClass(), new Unwritten());
+            kryo.register(object.getClass(), new ExternalLambda());
         }
     }
 
-    /** Stands for the serializer of a function. Only functions that both programs know can be referred to. */
-    private static final class Unwritten extends Serializer<Object> {
+    /** A placeholder serializer for lambdas, which can only be referenced once both sides have registered them. */
+    private static final class ExternalLambda extends Serializer<Object> {
         @Override
         public void write(Kryo kryo, Output output, Object object) {
-            throw new IllegalStateException("a function that a reader does not know: " + object);
+            throw new IllegalStateException("cannot write an unregistered lambda: " + object);
         }
 
         @Override
         public Object read(Kryo kryo, Input input, Class<?> type) {
-            throw new IllegalStateException("a function that was written");
+            throw new IllegalStateException("cannot read an unregistered lambda");
         }
     }
 
-    /** Begins with the next agent. Nothing refers to the parts of the last one any more. */
+    /** Starts the next agent. Nothing may reference the previous agent's objects after this. */
     public void next() {
         references.next();
     }
@@ -122,7 +122,7 @@ public final class ObjectGraph {
         kryo.writeClassAndObject(to, object);
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller reads what it wrote
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller knows the type that it wrote
     public <T> T read(Input from) {
         return (T) kryo.readClassAndObject(from);
     }

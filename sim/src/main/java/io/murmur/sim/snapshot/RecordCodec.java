@@ -12,13 +12,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
-/** Writes the components of a record, and makes an equal one by its constructor. */
+/** Serialises a record by its components, and restores it through its canonical constructor. */
 final class RecordCodec extends Serializer<Object> {
     private static final MethodType GETTER = MethodType.methodType(Object.class, Object.class);
-    private static final MethodType MAKER = MethodType.methodType(Object.class, Object[].class);
+    private static final MethodType FACTORY = MethodType.methodType(Object.class, Object[].class);
 
     private final MethodHandle[] getters;
-    private final MethodHandle maker;
+    private final MethodHandle factory;
 
     RecordCodec(Class<?> type) {
         RecordComponent[] components = type.getRecordComponents();
@@ -33,11 +33,11 @@ final class RecordCodec extends Serializer<Object> {
             Constructor<?> constructor = type.getDeclaredConstructor(
                     Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
-            maker = lookup.unreflectConstructor(constructor)
+            factory = lookup.unreflectConstructor(constructor)
                     .asSpreader(Object[].class, getters.length)
-                    .asType(MAKER);
+                    .asType(FACTORY);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a record that cannot be looked into: " + type, e);
+            throw new IllegalStateException("cannot access record " + type, e);
         }
     }
 
@@ -64,9 +64,9 @@ final class RecordCodec extends Serializer<Object> {
             values[i] = kryo.readClassAndObject(input);
         }
         try {
-            return (Object) maker.invokeExact(values);
+            return (Object) factory.invokeExact(values);
         } catch (Throwable e) {
-            throw new IllegalStateException("cannot make a " + type, e);
+            throw new IllegalStateException("cannot instantiate " + type, e);
         }
     }
 }

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the objects of a graph, so that each is written once. Most objects belong to one agent, and nothing else refers
- * to them. Their numbers begin anew with each agent, so a swarm of a million needs no table of all its objects.
+ * Assigns ids to a graph's objects so that each is written once. Most objects belong to a single agent, and their ids
+ * restart with each agent, so a million agents need no table of all their objects.
  */
 final class References implements ReferenceResolver {
     private static final int OWN_MAX = 1_024;
@@ -38,16 +38,16 @@ final class References implements ReferenceResolver {
     private final List<@Nullable Object> mine = new ArrayList<>();
 
     /**
-     * Knows no object yet.
+     * Creates an empty table.
      *
-     * @param parts tells the classes whose objects belong to one agent only
+     * @param parts matches the classes whose instances belong to a single agent
      */
     References(Predicate<Class<?>> parts) {
         this.parts = parts;
     }
 
-    /** Numbers an object that is not written, since the reader has its own. */
-    void know(Object object) {
+    /** Assigns an id to an object that is not written, because the reader has its own. */
+    void registerExternal(Object object) {
         known.add(object.getClass());
         if (sharedNumbers.get(object, -1) < 0) {
             sharedNumbers.put(object, sharedNumbers.size);
@@ -55,7 +55,7 @@ final class References implements ReferenceResolver {
         }
     }
 
-    /** Begins with the next agent. Nothing refers to the parts of the last one any more. */
+    /** Starts the next agent. Nothing may reference the previous agent's objects after this. */
     void next() {
         ownNumbers.clear(OWN_MAX);
         mine.clear();
@@ -63,7 +63,7 @@ final class References implements ReferenceResolver {
 
     @Override
     public void setKryo(Kryo kryo) {
-        // needs nothing of it
+        // not needed
     }
 
     @Override
@@ -87,7 +87,7 @@ final class References implements ReferenceResolver {
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as Kryo has it
+    @SuppressWarnings("rawtypes") // Kryo's signature
     public int nextReadId(Class type) {
         boolean part = own.get(type);
         List<@Nullable Object> objects = part ? mine : shared;
@@ -101,7 +101,7 @@ final class References implements ReferenceResolver {
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as Kryo has it
+    @SuppressWarnings("rawtypes") // Kryo's signature
     public @Nullable Object getReadObject(Class type, int id) {
         return objects(id).get(id >>> 1);
     }
@@ -112,11 +112,11 @@ final class References implements ReferenceResolver {
 
     @Override
     public void reset() {
-        // one graph is written in many pieces
+        // ids must survive across the pieces of a graph
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as Kryo has it
+    @SuppressWarnings("rawtypes") // Kryo's signature
     public boolean useReferences(Class type) {
         return counted.get(type);
     }

@@ -1,6 +1,6 @@
 package io.murmur.sim.snapshot;
 
-/** Says in one line why a file cannot be gone on from. */
+/** Thrown when a run cannot resume from a checkpoint. The message is one line that follows the file's name. */
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -18,27 +18,24 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/**
- * A file of one swarm. It begins with a mark and the version of Murmur that wrote it, and ends with a checksum of all
- * that is before.
- */
+/** The checkpoint file format: a magic string, the writer's Murmur version, the content, and a CRC32C of all three. */
 public final class SnapshotFile {
-    private static final byte[] MARK = "murmur swarm\n".getBytes(UTF_8);
+    private static final byte[] MAGIC = "murmur swarm\n".getBytes(UTF_8);
     private static final int BUFFER_BYTES = 1 << 20;
 
     private SnapshotFile() {}
 
     /**
-     * Writes a file. An old one stays until the new one is whole.
+     * Writes a checkpoint. An existing file is replaced only once the new one is complete.
      *
-     * @param version of the program; only the same one can read the file
+     * @param version Murmur's version; only the same version can read the file
      */
     public static void write(Path file, String version, Consumer<Output> content) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             try (OutputStream bytes = Files.newOutputStream(part)) {
                 CheckedOutputStream summed = new CheckedOutputStream(bytes, new CRC32C());
-                summed.write(MARK);
+                summed.write(MAGIC);
                 new DataOutputStream(summed).writeUTF(version);
                 Output output = new Output(summed, BUFFER_BYTES);
                 content.accept(output);
@@ -52,14 +49,14 @@ public final class SnapshotFile {
     }
 
     /**
-     * Opens a file for reading.
+     * Opens a checkpoint for reading.
      *
-     * @throws SnapshotException if it is foreign, damaged, or of another version
+     * @throws SnapshotException if the file is not a checkpoint, is corrupt, or has another version
      */
     public static Input open(Path file, String version) throws IOException {
         check(file, version);
         InputStream bytes = Files.newInputStream(file);
-        bytes.skipNBytes(MARK.length);
+        bytes.skipNBytes(MAGIC.length);
         new DataInputStream(bytes).readUTF();
         return new Input(bytes, BUFFER_BYTES);
     }
@@ -68,14 +65,14 @@ public final class SnapshotFile {
         long left = Files.size(file) - Long.BYTES;
         CRC32C sum = new CRC32C();
         try (DataInputStream bytes = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            if (left < MARK.length + 2 || !Arrays.equals(bytes.readNBytes(MARK.length), MARK)) {
+            if (left < MAGIC.length + 2 || !Arrays.equals(bytes.readNBytes(MAGIC.length), MAGIC)) {
                 throw new SnapshotException("is no swarm that Murmur has saved");
             }
             int length = bytes.readUnsignedShort();
             String writer = new String(bytes.readNBytes(length), UTF_8);
             if (!writer.equals(version)) {
                 throw new SnapshotException("was saved by Murmur " + writer
-                        + ", and only that version can go on from it;" + " this is " + version);
+                        + ", and only that version can resume from it; this is " + version);
             }
         }
         try (InputStream bytes = Files.newInputStream(file)) {

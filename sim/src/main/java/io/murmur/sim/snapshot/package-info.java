@@ -1,6 +1,6 @@
 /**
- * Files that hold a running simulation. An {@link io.murmur.sim.snapshot.ObjectGraph} writes objects with all that they
- * refer to, and a {@link io.murmur.sim.snapshot.SnapshotFile} finds out whether a file is damaged or foreign.
+ * Checkpoints of a running simulation. {@link io.murmur.sim.snapshot.ObjectGraph} serialises the objects, and
+ * {@link io.murmur.sim.snapshot.SnapshotFile} adds a header and checksum to detect foreign or corrupt files.
  */
 @NullMarked
 package io.murmur.sim.snapshot;

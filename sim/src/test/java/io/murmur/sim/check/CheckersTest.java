@@ -14,107 +14,107 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CheckersTest {
-    private final Doctored swarm = new Doctored();
+    private final FakeSwarm swarm = new FakeSwarm();
 
-    private List<Violation> look(Checker checker) {
-        checker.look(swarm);
+    private List<Violation> check(Checker checker) {
+        checker.check(swarm);
         return checker.violations();
     }
 
     @Test
-    void acceptAQuietSwarm() {
-        Checkers checkers = new Checkers(Doctored.bounds(), List.of(new NobodySendsTooMuch(20, 32)));
+    void allCheckersAcceptAQuietSwarm() {
+        Checkers checkers = new Checkers(FakeSwarm.bounds(), List.of(new SendRateChecker(20, 32)));
         swarm.calm = 10_000;
         for (int i = 0; i < 3; i++) {
             swarm.round++;
-            checkers.glance(swarm);
-            checkers.look(swarm);
+            checkers.checkCheap(swarm);
+            checkers.check(swarm);
         }
         assertEquals(List.of(), checkers.violations());
     }
 
-    /** Rounds of 200 ms, and versions that may be 10 s ahead. */
+    /** Rounds of 200 ms and a maximum drift of 10 s. */
     private static Checker versions() {
-        return new VersionsNeverGoBack(200_000_000L, 10_000_000_000L);
+        return new MonotonicVersionChecker(200_000_000L, 10_000_000_000L);
     }
 
-    /** Nobody else accepts a version that is too far ahead. An agent with a wrong clock corrects it. */
+    /** No peer accepts a version too far in the future, so an agent with a skewed clock corrects it. */
     @Test
-    void onlyAVersionThatIsTooFarAheadMayBeTakenBack() {
+    void onlyAVersionBeyondTheDriftLimitMayBeRetracted() {
         long startMillis = Swarm.EPOCH_NANOS / 1_000_000L;
         Checker checker = versions();
         swarm.states[1] = swarm.state(swarm.entry("k", startMillis + 30_000, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state(swarm.entry("k", startMillis + 9_000, "v"));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.states[1] = swarm.state(swarm.entry("k", startMillis + 1_000, "v"));
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
     void versionsMayOnlyRise() {
         Checker checker = versions();
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "old"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state(swarm.entry("k", 6, "new"));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.states[1] = swarm.state(swarm.entry("k", 4, "older"));
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
     void anEntryMustNotDisappear() {
         Checker checker = versions();
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state();
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
-    /** The first agent collects too early, and the others follow: the checker of versions takes that for right. */
+    /** The first agent collects too early and the others follow, which the version checker alone would accept. */
     @Test
-    void whatNobodyDeletedMustNotVanishForAWatermark() {
-        Checker checker = new OnlyTheDeletedVanishes();
+    void aWatermarkMustNotDropAnUndeletedEntry() {
+        Checker checker = new DurabilityChecker();
         swarm.states[0] = swarm.state().collect(Version.of(8, 0));
         swarm.states[1] = swarm.state(swarm.entry("k", 7, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state().collect(Version.of(8, 0));
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void whatSomebodyDeletedMayVanishEverywhere() {
-        Checker checker = new OnlyTheDeletedVanishes();
+    void aDeletedEntryMayVanishEverywhere() {
+        Checker checker = new DurabilityChecker();
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("again", 9, "v"));
-        look(checker);
+        check(checker);
         swarm.states[2] = swarm.state(swarm.tombstone("k", 7), swarm.tombstone("again", 8));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state(swarm.entry("again", 9, "v"));
         swarm.states[2] = swarm.state();
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.states[1] = swarm.state();
-        assertFalse(look(checker).isEmpty(), "written again after it was deleted");
+        assertFalse(check(checker).isEmpty(), "written again after it was deleted");
     }
 
     @Test
-    void whoStartsAnewMayHaveLostWhatItHeld() {
-        Checker checker = new OnlyTheDeletedVanishes();
+    void aRestartedAgentMayLoseItsEntries() {
+        Checker checker = new DurabilityChecker();
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state();
         swarm.lives[1] = "another";
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
     }
 
     @Test
     void aTombstoneMayDisappearBehindARaisedWatermark() {
         Checker checker = versions();
         swarm.states[1] = swarm.state(swarm.tombstone("k", 5));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.states[1].collect(Version.of(6, 0));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.states[1] = swarm.state();
-        assertFalse(look(checker).isEmpty(), "a watermark that falls");
+        assertFalse(check(checker).isEmpty(), "a watermark that falls");
     }
 
     @Test
@@ -122,204 +122,204 @@ class CheckersTest {
         Checker checker = versions();
         swarm.states[0] = swarm.state(swarm.entry("kept", 5, "v")).collect(Version.of(6, 0));
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("kept", 5, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state(swarm.entry("kept", 5, "v"));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.states[1] = swarm.state();
-        assertFalse(look(checker).isEmpty(), "the agent that collected still has it");
+        assertFalse(check(checker).isEmpty(), "the agent that collected still has it");
     }
 
     @Test
-    void whatIsYoungerThanTheWatermarkWasNotCollected() {
+    void anEntryAboveTheWatermarkMustNotBeCollected() {
         Checker checker = versions();
         swarm.states[0] = swarm.state().collect(Version.of(6, 0));
         swarm.states[1] = swarm.state(swarm.entry("k", 7, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state();
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void nobodyFollowsAnAgentThatDoesNotRun() {
+    void aStoppedAgentsWatermarkJustifiesNoCollection() {
         Checker checker = versions();
         swarm.states[0] = swarm.state().collect(Version.of(6, 0));
         swarm.running[0] = false;
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state();
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
-    /** It met two that had collected: the first raised the watermark further than the one it took over. */
+    /** The agent met two peers that had collected, and adopted the lower of their watermarks. */
     @Test
-    void anEntryMayDisappearBehindAHigherWatermarkThanTheOneTakenOver() {
+    void anEntryMayDisappearBelowAWatermarkHigherThanTheAdoptedOne() {
         Checker checker = versions();
         swarm.states[0] = swarm.state().collect(Version.of(8, 0));
         swarm.states[1] = swarm.state(swarm.tombstone("k", 7));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state().collect(Version.of(6, 0));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
     }
 
     @Test
     void aRaisedWatermarkExcusesNoLostValue() {
         Checker checker = versions();
-        for (int agent = 0; agent < Doctored.AGENTS; agent++) {
+        for (int agent = 0; agent < FakeSwarm.AGENTS; agent++) {
             swarm.states[agent] = swarm.state(swarm.entry("k", 5, "v")).collect(Version.of(agent == 1 ? 4 : 6, 0));
         }
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state().collect(Version.of(6, 0));
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void aNewLifeMayBeginWithNothing() {
+    void aRestartResetsTheVersionCheck() {
         Checker checker = versions();
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
-        look(checker);
+        check(checker);
         swarm.states[1] = swarm.state();
-        swarm.lives[1] = "born again";
-        assertEquals(List.of(), look(checker));
+        swarm.lives[1] = "restarted";
+        assertEquals(List.of(), check(checker));
     }
 
     @Test
     void entriesMustBeSealed() {
         swarm.states[0] = swarm.state(swarm.entry("k", 5, "v"));
-        assertEquals(List.of(), look(new StatesHashToTheirRoots()));
+        assertEquals(List.of(), check(new IntegrityChecker()));
         swarm.genuine = false;
-        assertFalse(look(new StatesHashToTheirRoots()).isEmpty());
+        assertFalse(check(new IntegrityChecker()).isEmpty());
     }
 
     @Test
     void liveAgentsMustAgreeOnceTheBoundHasPassed() {
         swarm.states[2] = swarm.state(swarm.entry("k", 5, "v"));
         swarm.calm = 10;
-        assertEquals(List.of(), look(new AllAgreeWhenCalm(10)));
+        assertEquals(List.of(), check(new ConvergenceChecker(10)));
         swarm.calm = 11;
-        assertFalse(look(new AllAgreeWhenCalm(10)).isEmpty());
+        assertFalse(check(new ConvergenceChecker(10)).isEmpty());
         swarm.running[2] = false;
-        assertEquals(List.of(), look(new AllAgreeWhenCalm(10)), "the dead need not agree");
+        assertEquals(List.of(), check(new ConvergenceChecker(10)), "the dead need not agree");
     }
 
     @Test
-    void whoCollectsHasTheBoundToBeFollowed() {
-        Checker checker = new AllAgreeWhenCalm(10);
+    void aRaisedWatermarkRestartsTheConvergenceBound() {
+        Checker checker = new ConvergenceChecker(10);
         swarm.calm = 100;
         swarm.round = 100;
         swarm.states[0] = swarm.state().collect(Version.of(6, 0));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.round = 110;
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.round = 111;
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void theDeadMustBeSeenDeadInTime() {
+    void aCrashMustBeDetectedInTime() {
         swarm.running[2] = false;
         swarm.calm = 20;
-        assertEquals(List.of(), look(new TheDeadAndOnlyTheDead(20, 1_000)));
+        assertEquals(List.of(), check(new FailureDetectionChecker(20, 1_000)));
         swarm.calm = 21;
-        assertFalse(look(new TheDeadAndOnlyTheDead(20, 1_000)).isEmpty());
-        swarm.rosters[0] = Doctored.roster(Status.DEAD);
-        swarm.rosters[1] = Doctored.roster(Status.DEAD);
-        assertEquals(List.of(), look(new TheDeadAndOnlyTheDead(20, 1_000)));
+        assertFalse(check(new FailureDetectionChecker(20, 1_000)).isEmpty());
+        swarm.rosters[0] = FakeSwarm.roster(Status.DEAD);
+        swarm.rosters[1] = FakeSwarm.roster(Status.DEAD);
+        assertEquals(List.of(), check(new FailureDetectionChecker(20, 1_000)));
     }
 
     @Test
-    void theLivingMustNotStayBuried() {
-        Checker checker = new TheDeadAndOnlyTheDead(1_000, 30);
-        swarm.rosters[0] = Doctored.roster(Status.DEAD);
+    void aLiveAgentMustNotStayMarkedDead() {
+        Checker checker = new FailureDetectionChecker(1_000, 30);
+        swarm.rosters[0] = FakeSwarm.roster(Status.DEAD);
         swarm.calm = 1_000;
-        assertEquals(List.of(), look(checker), "buried just now");
+        assertEquals(List.of(), check(checker), "just marked dead");
         swarm.round += 30;
-        assertEquals(List.of(), look(checker), "for 30 rounds");
+        assertEquals(List.of(), check(checker), "for 30 rounds");
         swarm.round++;
         swarm.calm = 30;
-        assertEquals(List.of(), look(checker), "one of them was not calm");
+        assertEquals(List.of(), check(checker), "one of them was not calm");
         swarm.calm = 31;
-        assertFalse(look(checker).isEmpty());
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void theLivingMayBeBuriedAgainAndRefuteItAgain() {
-        Checker checker = new TheDeadAndOnlyTheDead(1_000, 30);
+    void eachRefutationRestartsTheBound() {
+        Checker checker = new FailureDetectionChecker(1_000, 30);
         swarm.calm = 1_000;
         Roster alive = swarm.rosters[0];
         for (int i = 0; i < 5; i++) {
-            swarm.rosters[0] = Doctored.roster(Status.DEAD);
+            swarm.rosters[0] = FakeSwarm.roster(Status.DEAD);
             swarm.round += 20;
-            assertEquals(List.of(), look(checker));
+            assertEquals(List.of(), check(checker));
             swarm.rosters[0] = alive;
             swarm.round += 20;
-            assertEquals(List.of(), look(checker));
+            assertEquals(List.of(), check(checker));
         }
     }
 
     @Test
-    void nobodyMaySendMoreThanItsBound() {
-        Checker checker = new BoundsHold(Doctored.bounds());
-        swarm.sent[1] = Doctored.bounds().datagramsPerRound();
-        assertEquals(List.of(), look(checker));
-        swarm.sent[1] += Doctored.bounds().datagramsPerRound() + 1;
-        assertFalse(look(checker).isEmpty());
+    void anAgentMustNotExceedItsDatagramLimit() {
+        Checker checker = new BoundsChecker(FakeSwarm.bounds());
+        swarm.sent[1] = FakeSwarm.bounds().datagramsPerRound();
+        assertEquals(List.of(), check(checker));
+        swarm.sent[1] += FakeSwarm.bounds().datagramsPerRound() + 1;
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void nobodyMaySendMoreInOneRoundThanItsShareInATree() {
-        NobodySendsTooMuch checker = new NobodySendsTooMuch(20, 32);
+    void anAgentInATreeMustNotExceedItsPerRoundLimits() {
+        SendRateChecker checker = new SendRateChecker(20, 32);
         for (int round = 0; round < 3; round++) {
             swarm.sent[1] += 32;
             swarm.payloads[1] += 20;
-            assertEquals(List.of(), look(checker));
+            assertEquals(List.of(), check(checker));
         }
         swarm.sent[1] += 33;
-        assertEquals(1, look(checker).size(), "datagrams");
+        assertEquals(1, check(checker).size(), "datagrams");
         swarm.sent[2] += 21;
         swarm.payloads[2] += 21;
-        assertEquals(2, look(checker).size(), "datagrams with entries");
-        assertEquals(33, checker.datagramsMost());
-        assertEquals(21, checker.payloadsMost());
+        assertEquals(2, check(checker).size(), "datagrams with entries");
+        assertEquals(33, checker.datagramsPeak());
+        assertEquals(21, checker.payloadsPeak());
     }
 
     @Test
-    void twoMustNotLeadOneGroupAtOnce() {
-        Checker checker = new NobodyLeadsBesideAnother();
+    void aGroupMustNotHaveTwoLeadersAtOnce() {
+        Checker checker = new SingleLeaderChecker();
         swarm.led.set(0, List.of(5L, 6L));
         swarm.led.set(1, List.of(7L));
-        assertEquals(List.of(), look(checker));
+        assertEquals(List.of(), check(checker));
         swarm.led.set(1, List.of(6L));
-        assertEquals(1, look(checker).size());
+        assertEquals(1, check(checker).size());
     }
 
     @Test
-    void nobodyMayHoldMoreThanItsBound() {
+    void anAgentMustNotExceedItsEntryLimit() {
         Settings lan = Settings.lan();
         Limits tight = new Limits(512, 1_024, 1, 1 << 20);
         Settings settings = new Settings(lan.gossip(), lan.membership(), tight, lan.allowance(), lan.leaveNanos());
-        Bounds bounds = Bounds.of(settings, Doctored.AGENTS, 0, false, false);
+        Bounds bounds = Bounds.of(settings, FakeSwarm.AGENTS, 0, false, false);
         swarm.states[0] = swarm.state(swarm.entry("a", 1, "v"));
-        assertEquals(List.of(), look(new BoundsHold(bounds)));
+        assertEquals(List.of(), check(new BoundsChecker(bounds)));
         swarm.states[0] = swarm.state(swarm.entry("a", 1, "v"), swarm.entry("b", 1, "v"));
-        assertFalse(look(new BoundsHold(bounds)).isEmpty());
+        assertFalse(check(new BoundsChecker(bounds)).isEmpty());
     }
 
     @Test
     void statesOfOneRootAreComparedByTheirEntries() {
         swarm.states[0] = swarm.state(swarm.entry("k", 5, "v"));
         swarm.states[2] = swarm.state(swarm.entry("k", 5, "v"));
-        assertEquals(List.of(), look(new EqualRootsMeanEqualStates()));
+        assertEquals(List.of(), check(new StateEqualityChecker()));
         swarm.states[2] = swarm.state(swarm.entry("k", 5, "v").sealed(new byte[] {1}));
-        assertFalse(look(new EqualRootsMeanEqualStates()).isEmpty(), "one root, and yet other bytes");
+        assertFalse(check(new StateEqualityChecker()).isEmpty(), "same root, different bytes");
     }
 
     @Test
     void manyViolationsAreCountedAndFewKept() {
-        Checker checker = new AllAgreeWhenCalm(0);
+        Checker checker = new ConvergenceChecker(0);
         swarm.states[2] = swarm.state(swarm.entry("k", 5, "v"));
         swarm.calm = 1;
         for (int i = 0; i < 100; i++) {
-            checker.look(swarm);
+            checker.check(swarm);
         }
         assertEquals(6, checker.violations().size());
         assertTrue(checker.violations().getLast().what().contains("95 more"));

@@ -1,4 +1,4 @@
-/** Every checker is shown what it must not accept, and what it must. */
+/** Tests that each checker accepts valid states and reports invalid ones. */
 @NullMarked
 package io.murmur.sim.check;
 

@@ -33,25 +33,25 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Any agent may ask how many there are, and is told what is true, or how old and how much of the truth it is. */
+/** Any agent can request a census. The response is exact, or states its age and that it is partial. */
 class CountingScenarioTest {
     private static final long SEED = 5;
     private static final int AGENTS = 1_000;
     private static final int GROUP = 100;
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** Reports travel up one level a second, with a tenth of jitter, and a round there: two levels, and the answer. */
+    /** Reports climb one level per second, plus 10 % jitter and a round. This covers two levels and the response. */
     private static final long AGE_MILLIS_MAX = 3_000;
-    /** Rounds until every leader has heard of all below it. */
+    /** Rounds until every leader has reports from its entire subtree. */
     private static final int REPORTED = 20;
-    /** Rounds within which every question is answered, or given up. */
+    /** Rounds within which every request completes or times out. */
     private static final int ANSWERED = 15;
-    /** Rounds until the dead are known to be dead, groups have new leaders, and these are heard of at the top. */
-    private static final int MENDED = 250;
+    /** Rounds until crashes are detected, groups have new leaders, and the root has their reports. */
+    private static final int RECOVERED = 250;
 
-    /** Rounds for which a group that fell silent may come back. */
+    /** Rounds for which a silent group may still return. */
     private static final int GIVEN_UP = 160;
 
-    private final Map<Integer, TreeEvent> answers = new ConcurrentHashMap<>();
+    private final Map<Integer, TreeEvent> responses = new ConcurrentHashMap<>();
     private final Queue<TreeEvent.Refused> refused = new ConcurrentLinkedQueue<>();
 
     private Swarm formed(int agents) {
@@ -68,42 +68,42 @@ class CountingScenarioTest {
                 scenario.network().conditions(SEED));
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             switch (event) {
-                case TreeEvent.Counted counted -> answers.put(counted.number(), counted);
-                case TreeEvent.Uncounted uncounted -> answers.put(uncounted.number(), uncounted);
+                case TreeEvent.Counted counted -> responses.put(counted.number(), counted);
+                case TreeEvent.Uncounted uncounted -> responses.put(uncounted.number(), uncounted);
                 case TreeEvent.Refused refusal -> refused.add(refusal);
                 default -> {}
             }
         });
     }
 
-    private static void pass(Swarm swarm, int rounds) {
+    private static void advance(Swarm swarm, int rounds) {
         for (int round = 0; round < rounds; round++) {
             swarm.advance();
         }
     }
 
-    private static int ask(Swarm swarm, int index) {
+    private static int request(Swarm swarm, int index) {
         int[] number = new int[1];
         swarm.command(index, agent -> number[0] = ((Hierarchy) agent.extension()).count(swarm.nowNanos()));
         return number[0];
     }
 
-    /** What an agent is told, or null if nobody answers it. */
-    private @Nullable Census asked(Swarm swarm, int index) {
-        int number = ask(swarm, index);
-        for (int round = 0; round < ANSWERED && !answers.containsKey(number); round++) {
+    /** Requests a census at an agent. Returns null on a timeout. */
+    private @Nullable Census tryCount(Swarm swarm, int index) {
+        int number = request(swarm, index);
+        for (int round = 0; round < ANSWERED && !responses.containsKey(number); round++) {
             swarm.advance();
         }
         return census(number);
     }
 
     private @Nullable Census census(int number) {
-        TreeEvent answer = Objects.requireNonNull(answers.get(number), "every question ends");
-        return answer instanceof TreeEvent.Counted counted ? counted.census() : null;
+        TreeEvent response = Objects.requireNonNull(responses.get(number), "every request completes");
+        return response instanceof TreeEvent.Counted counted ? counted.census() : null;
     }
 
-    private Census answered(Swarm swarm, int index) {
-        return Objects.requireNonNull(asked(swarm, index), "agent " + index + " is not answered");
+    private Census count(Swarm swarm, int index) {
+        return Objects.requireNonNull(tryCount(swarm, index), "agent " + index + " got no response");
     }
 
     private static void assertExact(int agents, Census census, long nowNanos) {
@@ -119,9 +119,9 @@ class CountingScenarioTest {
     void aQuietTreeIsCountedExactlyByEveryKindOfAgent() {
         try (Swarm swarm = formed(AGENTS)) {
             swarm.command(5, agent -> agent.put(swarm.nowNanos(), new byte[] {1}, new byte[9], Scope.GROUP));
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             for (int index : List.of(0, 1, 50, GROUP, GROUP + 1, AGENTS - 1)) {
-                Census census = answered(swarm, index);
+                Census census = count(swarm, index);
                 assertExact(AGENTS, census, swarm.nowNanos());
                 assertEquals(AGENTS / GROUP, census.summary().groups());
                 assertEquals(1, census.reach());
@@ -132,24 +132,24 @@ class CountingScenarioTest {
     }
 
     @Test
-    void whileAnUpdateTravelsNobodyIsSaidToHoldItWhoDoesNot() {
+    void aCensusNeverOverstatesTheHoldersOfASpreadingUpdate() {
         try (Swarm swarm = formed(AGENTS)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             long before = root(swarm, 0);
             swarm.put(321, new byte[] {1}, new byte[40]);
             long after = root(swarm, 321);
             Census census;
-            int asked = 0;
+            int requests = 0;
             do {
-                census = answered(swarm, 777);
+                census = count(swarm, 777);
                 Summary summary = census.summary();
                 assertFalse(census.partial(), census.toString());
                 assertEquals(AGENTS, summary.live());
                 assertTrue(summary.root() == before || summary.root() == after);
                 assertTrue(summary.root() == before || summary.holders() <= holders(swarm, after), census.toString());
-                assertTrue(++asked < ANSWERED, "all hold it, and nobody hears of it");
+                assertTrue(++requests < ANSWERED, "the census never reflects the update");
             } while (census.summary().root() == before || census.summary().holders() < AGENTS);
-            assertTrue(asked > 1, "an answer as old as this one is of before");
+            assertTrue(requests > 1, "the first response predates the write");
             assertExact(AGENTS, census, swarm.nowNanos());
         }
     }
@@ -166,43 +166,43 @@ class CountingScenarioTest {
     }
 
     @Test
-    void theDeadAreNotCountedAnyMore() {
+    void deadAgentsAreNotCounted() {
         try (Swarm swarm = formed(AGENTS)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             int[] dead = {7, 150, 151, 152, 999};
             Arrays.stream(dead).forEach(swarm::crash);
-            pass(swarm, MENDED);
-            assertExact(AGENTS - dead.length, answered(swarm, 500), swarm.nowNanos());
+            advance(swarm, RECOVERED);
+            assertExact(AGENTS - dead.length, count(swarm, 500), swarm.nowNanos());
         }
     }
 
     @Test
-    void whoAsksWhileTheLeaderAtTheTopIsDeadIsToldATruthOrAPartOfItOrNothing() {
+    void aCensusDuringRootFailoverIsCorrectPartialOrTimesOut() {
         try (Swarm swarm = formed(AGENTS)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             swarm.crash(0);
             int whole = 0;
-            for (int round = 0; round < MENDED; round += ANSWERED) {
-                Census census = asked(swarm, 500 + round);
+            for (int round = 0; round < RECOVERED; round += ANSWERED) {
+                Census census = tryCount(swarm, 500 + round);
                 if (census != null && !census.partial()) {
                     assertTrue(census.summary().live() >= AGENTS - 1, census.toString());
                     whole++;
                 }
                 assertTrue(census == null || census.summary().live() <= AGENTS, String.valueOf(census));
             }
-            assertTrue(whole > 0, "somebody succeeds the leader");
-            pass(swarm, MENDED);
-            assertExact(AGENTS - 1, answered(swarm, 500), swarm.nowNanos());
+            assertTrue(whole > 0, "a new leader takes over");
+            advance(swarm, RECOVERED);
+            assertExact(AGENTS - 1, count(swarm, 500), swarm.nowNanos());
         }
     }
 
     @Test
-    void whoIsCutOffIsToldOfItsPartOnlyAndThatItIsAPart() {
+    void aPartitionedAgentGetsAPartialCensusOfItsSide() {
         try (Swarm swarm = formed(3 * GROUP)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             swarm.conditions(swarm.plan().conditions().with(new Cut.Off(new ZoneRange(2 * GROUP, 3 * GROUP))));
-            pass(swarm, MENDED);
-            Census census = answered(swarm, 2 * GROUP + 50);
+            advance(swarm, RECOVERED);
+            Census census = count(swarm, 2 * GROUP + 50);
             assertTrue(census.partial());
             assertEquals(0, census.reach());
             assertEquals(1, census.height());
@@ -211,57 +211,57 @@ class CountingScenarioTest {
     }
 
     @Test
-    void aSilentGroupMakesTheSumOlderUntilItIsListedNoMore() {
+    void aSilentGroupAgesTheCensusUntilItIsRemoved() {
         try (Swarm swarm = formed(3 * GROUP)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             swarm.conditions(swarm.plan().conditions().with(new Cut.Off(new ZoneRange(2 * GROUP, 3 * GROUP))));
-            pass(swarm, REPORTED);
-            Summary silent = answered(swarm, 50).summary();
+            advance(swarm, REPORTED);
+            Summary silent = count(swarm, 50).summary();
             long ageMillis = swarm.nowNanos() / NANOS_PER_MILLI - silent.asOfMillis();
             assertEquals(3 * GROUP, silent.live());
             assertTrue(ageMillis >= 3_500, "as of " + ageMillis + " ms ago");
-            pass(swarm, 2 * REPORTED);
-            Census missed = answered(swarm, 50);
+            advance(swarm, 2 * REPORTED);
+            Census missed = count(swarm, 50);
             assertEquals(2 * GROUP, missed.summary().live());
             assertTrue(missed.partial(), "its agents may live");
-            pass(swarm, GIVEN_UP);
-            assertExact(2 * GROUP, answered(swarm, 50), swarm.nowNanos());
+            advance(swarm, GIVEN_UP);
+            assertExact(2 * GROUP, count(swarm, 50), swarm.nowNanos());
         }
     }
 
     @Test
-    void anAnswerThatNobodyWaitsForOrOfSomebodyElseIsRefusedAndChangesNothing() {
+    void anUnsolicitedResponseIsRejectedAndChangesNothing() {
         try (Swarm swarm = formed(3 * GROUP)) {
-            pass(swarm, REPORTED);
-            int number = ask(swarm, 150);
-            Summary lie = new Summary(9, 1, 0, 0, 0, 0, 0, false);
-            swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number + 1, 1, 1, lie)));
-            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.Counted(number, 1, 1, lie)));
+            advance(swarm, REPORTED);
+            int number = request(swarm, 150);
+            Summary forged = new Summary(9, 1, 0, 0, 0, 0, 0, false);
+            swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number + 1, 1, 1, forged)));
+            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.Counted(number, 1, 1, forged)));
             assertEquals(
                     List.of(
                             new TreeEvent.Refused(swarm.population().id(0), TreeEvent.Reason.UNASKED),
                             new TreeEvent.Refused(swarm.population().id(77), TreeEvent.Reason.UNASKED)),
                     List.copyOf(refused));
-            Contact friend = new Contact(swarm.population().id(77), Population.address(77));
+            Contact accomplice = new Contact(swarm.population().id(77), Population.address(77));
             int sent = swarm.sent(150);
-            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.Pointer(number, friend)));
+            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.Pointer(number, accomplice)));
             assertEquals(3, refused.size());
-            assertEquals(sent, swarm.sent(150), "an agent that was not asked has nobody ask others");
-            assertNull(answers.get(number));
-            pass(swarm, 4);
+            assertEquals(sent, swarm.sent(150), "an unsolicited redirect triggers no request");
+            assertNull(responses.get(number));
+            advance(swarm, 4);
             assertExact(3 * GROUP, Objects.requireNonNull(census(number)), swarm.nowNanos());
         }
     }
 
     @Test
-    void anAnswerThatDoesNotAddUpIsRefused() {
+    void anInconsistentResponseIsRejected() {
         try (Swarm swarm = formed(3 * GROUP)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             swarm.conditions(swarm.plan().conditions().with(new Cut.Off(new ZoneRange(0, 1))));
-            int number = ask(swarm, 150);
-            pass(swarm, 2);
-            for (Summary lie : List.of(Summary.NONE, new Summary(9, 0, 0, 0, 0, 0, 0, false))) {
-                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number, 1, 1, lie)));
+            int number = request(swarm, 150);
+            advance(swarm, 2);
+            for (Summary forged : List.of(Summary.NONE, new Summary(9, 0, 0, 0, 0, 0, 0, false))) {
+                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number, 1, 1, forged)));
             }
             Summary fair = new Summary(9, 1, 0, 0, 0, 0, 0, false);
             swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number, 0, 1, fair)));
@@ -271,19 +271,19 @@ class CountingScenarioTest {
     }
 
     @Test
-    void whoeverIsNamedAsTheLeaderAQuestionAsksAtMostSixteenNodes() {
+    void aRequestContactsAtMostSixteenNodesDespiteRedirects() {
         try (Swarm swarm = formed(3 * GROUP)) {
-            pass(swarm, REPORTED);
+            advance(swarm, REPORTED);
             swarm.conditions(swarm.plan().conditions().with(new Cut.Off(new ZoneRange(0, 1))));
-            int number = ask(swarm, 150);
-            pass(swarm, 2);
+            int number = request(swarm, 150);
+            advance(swarm, 2);
             int sent = swarm.sent(150);
             for (int i = 200; i < 240; i++) {
                 Contact named = new Contact(swarm.population().id(i), Population.address(i));
                 swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Pointer(number, named)));
                 swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Pointer(number, named)));
             }
-            assertEquals(15, swarm.sent(150) - sent, "and the one before");
+            assertEquals(15, swarm.sent(150) - sent, "in addition to the first request");
             assertEquals(0, refused.size());
         }
     }
@@ -297,9 +297,9 @@ class CountingScenarioTest {
     }
 
     @Test
-    void questionsThatAreOpenAreBounded() {
+    void pendingRequestsAreBounded() {
         try (Swarm swarm = formed(3 * GROUP)) {
-            int[] numbers = IntStream.range(0, 20).map(i -> ask(swarm, 150)).toArray();
+            int[] numbers = IntStream.range(0, 20).map(i -> request(swarm, 150)).toArray();
             assertEquals(
                     16,
                     Arrays.stream(numbers)
@@ -307,9 +307,9 @@ class CountingScenarioTest {
                             .distinct()
                             .count());
             assertEquals(4, Arrays.stream(numbers).filter(number -> number == 0).count());
-            pass(swarm, ANSWERED);
-            assertEquals(16, answers.size(), "each ends");
-            assertTrue(ask(swarm, 150) != 0);
+            advance(swarm, ANSWERED);
+            assertEquals(16, responses.size(), "every request completes");
+            assertTrue(request(swarm, 150) != 0);
         }
     }
 }

@@ -18,7 +18,7 @@ class DeterminismTest {
     private static final int AGENTS = 160;
     private static final int ROUNDS = 24;
 
-    /** Writes, deletes, crashes, restarts, joins, leaves and garbage, on a bad network, and what came of it. */
+    /** Runs writes, deletes, crashes, restarts, joins, leaves and garbage on a faulty network. Returns the run hash. */
     private static long run(TimingKind timing, long seed, int threads, int shardSize) {
         Settings lan = Settings.lan();
         Settings settings = lan.with(lan.gossip().withFanout(3).withConvergenceSamples(0));
@@ -43,10 +43,10 @@ class DeterminismTest {
             swarm.delete((round * 53) % 140, key(round - 10));
         }
         if (round < 20) {
-            swarm.enter(140 + round, List.of(round, 1 + round, 2 + round));
+            swarm.start(140 + round, List.of(round, 1 + round, 2 + round));
             swarm.crash(90 + round);
         } else {
-            swarm.enter(90 + round - 20, List.of(1, 2, 3));
+            swarm.start(90 + round - 20, List.of(1, 2, 3));
         }
         swarm.inject(round, round + 1, new byte[] {1, 0, 7, 7, 7});
         if (round == 8) {

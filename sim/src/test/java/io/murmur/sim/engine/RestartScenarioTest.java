@@ -30,20 +30,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** An agent that starts again is a member of its group again, wherever the group is by then. It forgets nothing that was kept. */
+/** A restarted agent rejoins its group, even if the group has changed, and retains everything that it persisted. */
 class RestartScenarioTest {
     private static final long SEED = 17;
     private static final int AGENTS = 300;
     private static final int GROUP = 100;
     private static final byte[] KEY = {7};
     private static final byte[] VALUE = {1};
-    /** Rounds until leaders have heard of all below them. */
+    /** Rounds until every leader has reports from its entire subtree. */
     private static final int CALM = 30;
-    /** Rounds until restarted agents have settled: probes, elections, and unions above. */
+    /** Rounds until restarted agents have settled: probes, elections and merges of higher units. */
     private static final int SETTLED = 300;
 
-    /** Rounds in which a mate tells what was ordered; an orphan looks for another group only after 50. */
-    private static final int TOLD = 20;
+    /** Rounds until a peer relays a missed split. An orphan starts searching for another group only after 50. */
+    private static final int RELAYED = 20;
 
     private static final int ORPHANED = 60;
 
@@ -52,7 +52,7 @@ class RestartScenarioTest {
     private record Ballot(int agent, long group, long term) {}
 
     private final Map<Ballot, Long> votes = new ConcurrentHashMap<>();
-    private final Queue<String> twice = new ConcurrentLinkedQueue<>();
+    private final Queue<String> doubleVotes = new ConcurrentLinkedQueue<>();
 
     private Swarm formed(int agents, int places, int threads) {
         Scenario scenario = Scenario.update(agents, 0, TimingKind.LOCKSTEP, 0).withTopology(Topology.HIERARCHICAL);
@@ -73,12 +73,12 @@ class RestartScenarioTest {
         if (event instanceof TreeEvent.Elected(int level, long group, ElectionEvent.Voted(long term, long candidate))) {
             Long before = votes.put(new Ballot(agent, group, term), candidate);
             if (before != null && before != candidate) {
-                twice.add("agent " + agent + " in term " + term + " of level " + level);
+                doubleVotes.add("agent " + agent + " in term " + term + " of level " + level);
             }
         }
     }
 
-    private static void pass(Swarm swarm, int rounds) {
+    private static void advance(Swarm swarm, int rounds) {
         for (int round = 0; round < rounds; round++) {
             swarm.advance();
         }
@@ -111,117 +111,117 @@ class RestartScenarioTest {
         return agent(swarm, index).state().get(place) != null;
     }
 
-    /** Each group has one leader that acts, and its members hear of it. */
+    /** Asserts that each group has one acting leader, and that every agent is in contact with the root. */
     private static void assertLed(Swarm swarm) {
         Map<Long, Integer> acting = new LinkedHashMap<>();
         for (int index = 0; index < swarm.places(); index++) {
-            TreeView.GroupView seat = view(swarm, index).memberships().getFirst();
-            acting.merge(seat.group(), seat.acts(swarm.nowNanos()) ? 1 : 0, Integer::sum);
+            TreeView.GroupView membership = view(swarm, index).memberships().getFirst();
+            acting.merge(membership.group(), membership.acts(swarm.nowNanos()) ? 1 : 0, Integer::sum);
             assertEquals(Lifecycle.READY, agent(swarm, index).lifecycle(), "agent " + index);
-            assertFalse(view(swarm, index).cutOff(), "agent " + index + " hears of no leader at the top");
+            assertFalse(view(swarm, index).cutOff(), "agent " + index + " has no contact with the root leader");
         }
         acting.forEach((group, leaders) -> assertEquals(1, leaders, "leaders of " + Long.toHexString(group)));
     }
 
     private static void restart(Swarm swarm, List<Integer> indices, List<Integer> seeds) {
-        indices.forEach(index -> swarm.enter(index, seeds, true));
+        indices.forEach(index -> swarm.start(index, seeds, true));
     }
 
     @Test
-    void aSwarmThatRestartsAsAWholeComesBackWithTheSameGroupsAndOneLeaderEach() {
-        comesBack(AGENTS);
+    void aFullRestartRestoresTheSameGroupsWithOneLeaderEach() {
+        assertSurvivesFullRestart(AGENTS);
     }
 
     @Test
-    void groupsThatWouldFitIntoOneComeBackAsTheyWere() {
-        comesBack(GROUP + 20);
+    void aFullRestartDoesNotMergeGroupsThatWouldFitIntoOne() {
+        assertSurvivesFullRestart(GROUP + 20);
     }
 
-    private void comesBack(int agents) {
+    private void assertSurvivesFullRestart(int agents) {
         try (Swarm swarm = formed(agents, agents, 2)) {
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             write(swarm, 5, Scope.GROUP);
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             List<Long> before = groups(swarm);
             int size = Collections.frequency(before, before.getFirst());
             long term = view(swarm, 0).memberships().getFirst().term();
             List<Integer> all = IntStream.range(0, agents).boxed().toList();
             all.forEach(swarm::crash);
             restart(swarm, all, SEEDS);
-            assertEquals(before, groups(swarm), "each is at once what it was");
-            pass(swarm, SETTLED);
+            assertEquals(before, groups(swarm), "each agent rejoins its group immediately");
+            advance(swarm, SETTLED);
             assertEquals(before, groups(swarm));
             assertLed(swarm);
-            assertEquals(List.of(), List.copyOf(twice));
+            assertEquals(List.of(), List.copyOf(doubleVotes));
             assertTrue(view(swarm, 0).memberships().getFirst().term() > term, "another leader means another term");
             for (int index = 0; index < agents; index++) {
                 assertEquals(index < size, holds(swarm, index, Scope.GROUP), "agent " + index);
-                assertEquals(size, agent(swarm, index).roster().live(), "mates of agent " + index);
+                assertEquals(size, agent(swarm, index).roster().live(), "roster size of agent " + index);
                 assertEquals(1, view(swarm, index).tree().top());
             }
         }
     }
 
     @Test
-    void whoRestartsFindsItsGroupAndWhatItHeldAtOnce() {
+    void aRestartedAgentHasItsGroupAndEntriesImmediately() {
         try (Swarm swarm = formed(AGENTS, AGENTS, 2)) {
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             write(swarm, 205, Scope.GROUP);
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             List<Long> before = groups(swarm);
-            List<Integer> some = List.of(200, 250, 299); // the leader of the group among them
+            List<Integer> some = List.of(200, 250, 299); // includes the group's leader
             some.forEach(swarm::crash);
-            pass(swarm, 10);
+            advance(swarm, 10);
             restart(swarm, some, SEEDS);
             assertEquals(before, groups(swarm));
             some.forEach(index -> assertTrue(holds(swarm, index, Scope.GROUP)));
-            pass(swarm, SETTLED);
+            advance(swarm, SETTLED);
             assertEquals(before, groups(swarm));
             assertLed(swarm);
             some.forEach(index -> assertTrue(holds(swarm, index, Scope.GROUP)));
-            assertEquals(List.of(), List.copyOf(twice));
+            assertEquals(List.of(), List.copyOf(doubleVotes));
         }
     }
 
     @Test
-    void whoWasAwayWhileItsGroupDividedIsOfOneOfTheHalves() {
+    void anAgentThatMissedASplitJoinsOneOfTheHalves() {
         int joining = 60;
         try (Swarm swarm = formed(GROUP, GROUP + joining, 2)) {
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             long old = group(swarm, 0);
             write(swarm, 5, Scope.GROUP);
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             List<Integer> away = List.of(3, 40, 97);
             away.forEach(swarm::crash);
             for (int index = GROUP; index < GROUP + joining; index++) {
-                swarm.enter(index, List.of(10 + index % 20));
+                swarm.start(index, List.of(10 + index % 20));
                 swarm.advance();
             }
-            pass(swarm, SETTLED);
+            advance(swarm, SETTLED);
             assertNotEquals(old, group(swarm, 0), "the group has divided");
             restart(swarm, away, SEEDS);
             away.forEach(index -> assertEquals(old, group(swarm, index)));
-            pass(swarm, TOLD);
+            advance(swarm, RELAYED);
             assertEquals(2, new TreeSet<>(groups(swarm)).size());
             away.forEach(index -> assertTrue(holds(swarm, index, Scope.GROUP), "agent " + index));
-            pass(swarm, SETTLED);
+            advance(swarm, SETTLED);
             assertLed(swarm);
             assertEquals(2, new TreeSet<>(groups(swarm)).size());
-            assertEquals(List.of(), List.copyOf(twice));
+            assertEquals(List.of(), List.copyOf(doubleVotes));
         }
     }
 
     @Test
-    void whoseGroupIsGoneForGoodIsTakenInByAnother() {
+    void anAgentWhoseGroupIsGoneJoinsAnother() {
         try (Swarm swarm = formed(AGENTS, AGENTS, 2)) {
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             long old = group(swarm, 0);
             List<Integer> gone = IntStream.range(0, GROUP).boxed().toList();
             gone.forEach(swarm::crash);
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             List<Integer> survivors = List.of(50, 51);
             restart(swarm, survivors, List.of(150, 250));
-            pass(swarm, SETTLED);
+            advance(swarm, SETTLED);
             survivors.forEach(index -> {
                 assertNotEquals(old, group(swarm, index));
                 assertFalse(view(swarm, index).cutOff());
@@ -231,22 +231,22 @@ class RestartScenarioTest {
     }
 
     @Test
-    void whereMostAreGoneForGoodTheRestBeginAnew() {
+    void survivorsFormANewGroupAfterLosingTheMajorityForGood() {
         int agents = 9;
         try (Swarm swarm = formed(agents, agents + 1, 2)) {
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             long old = group(swarm, 0);
             List<Integer> all = IntStream.range(0, agents).boxed().toList();
             all.forEach(swarm::crash);
             List<Integer> kept = List.of(2, 3, 4, 5);
             restart(swarm, kept, SEEDS);
-            pass(swarm, 10);
+            advance(swarm, 10);
             kept.forEach(index -> assertEquals(old, group(swarm, index)));
-            pass(swarm, ORPHANED);
-            swarm.enter(agents, kept);
-            pass(swarm, TOLD);
-            assertTrue(view(swarm, agents).memberships().isEmpty(), "nobody comes into a group that may be no more");
-            pass(swarm, 2 * SETTLED);
+            advance(swarm, ORPHANED);
+            swarm.start(agents, kept);
+            advance(swarm, RELAYED);
+            assertTrue(view(swarm, agents).memberships().isEmpty(), "a group that may be defunct admits no agent");
+            advance(swarm, 2 * SETTLED);
             assertEquals(group(swarm, 2), group(swarm, agents));
             List<Long> led = new ArrayList<>();
             for (int index : kept) {
@@ -265,14 +265,14 @@ class RestartScenarioTest {
 
     private long restarted(int threads) {
         try (Swarm swarm = formed(AGENTS, AGENTS, threads)) {
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             List<Integer> some = IntStream.range(0, AGENTS)
                     .filter(index -> index % 2 == 0)
                     .boxed()
                     .toList();
             some.forEach(swarm::crash);
             restart(swarm, some, List.of(1, 3, 5));
-            pass(swarm, CALM);
+            advance(swarm, CALM);
             return swarm.hash();
         }
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A tree grows from one agent that nobody told anything, and is a tree in the end. */
+/** Agents that join a single unconfigured agent form one tree. */
 class TreeFormationScenarioTest {
     private static final int AGENTS = 300;
     private static final int GROUP_MAX = 128;
@@ -38,11 +38,11 @@ class TreeFormationScenarioTest {
                 shardSize,
                 scenario.network().conditions(11));
         Swarm swarm = new Swarm(plan, (first, count) -> (agent, now, event) -> {});
-        swarm.enter(0, List.of());
+        swarm.start(0, List.of());
         for (int size = 1; size < AGENTS; ) {
             int joining = Math.min(AGENTS - size, Math.max(1, (int) (size * GROWTH)));
             for (int i = 0; i < joining; i++) {
-                swarm.enter(size + i, List.of((size * 31 + i * 17) % size, (size * 7 + i) % size));
+                swarm.start(size + i, List.of((size * 31 + i * 17) % size, (size * 7 + i) % size));
             }
             size += joining;
             swarm.advance();
@@ -50,7 +50,7 @@ class TreeFormationScenarioTest {
         return swarm;
     }
 
-    private static void pass(Swarm swarm, int rounds) {
+    private static void advance(Swarm swarm, int rounds) {
         for (int round = 0; round < rounds; round++) {
             swarm.advance();
         }
@@ -65,7 +65,7 @@ class TreeFormationScenarioTest {
         Map<Long, List<Integer>> groups = new LinkedHashMap<>();
         for (int index = 0; index < swarm.places(); index++) {
             TreeView view = view(swarm, index);
-            assertFalse(view.memberships().isEmpty(), "agent " + index + " is of no group");
+            assertFalse(view.memberships().isEmpty(), "agent " + index + " has no group");
             groups.computeIfAbsent(view.memberships().getFirst().group(), group -> new ArrayList<>())
                     .add(index);
         }
@@ -75,7 +75,7 @@ class TreeFormationScenarioTest {
     @Test
     void agentsThatJoinOneByOneFormLedGroupsWithinTheirBounds() {
         try (Swarm swarm = grown(2, 64)) {
-            pass(swarm, CALM_ROUNDS);
+            advance(swarm, CALM_ROUNDS);
             Map<Long, List<Integer>> groups = groups(swarm);
             assertTrue(groups.size() >= 3, groups.size() + " groups");
             groups.forEach((group, members) -> {
@@ -96,7 +96,7 @@ class TreeFormationScenarioTest {
                 assertEquals(
                         Lifecycle.READY,
                         Objects.requireNonNull(swarm.agent(index)).lifecycle());
-                assertFalse(view(swarm, index).cutOff(), "agent " + index + " hears of no leader at the top");
+                assertFalse(view(swarm, index).cutOff(), "agent " + index + " has no contact with the root leader");
             }
         }
     }
@@ -104,9 +104,9 @@ class TreeFormationScenarioTest {
     @Test
     void anUpdateReachesEveryAgentOfATreeThatFormedByItself() {
         try (Swarm swarm = grown(2, 64)) {
-            pass(swarm, CALM_ROUNDS);
+            advance(swarm, CALM_ROUNDS);
             swarm.put(7, new byte[] {1}, new byte[40]);
-            pass(swarm, 8);
+            advance(swarm, 8);
             for (int index = 0; index < AGENTS; index++) {
                 Agent agent = Objects.requireNonNull(swarm.agent(index));
                 assertEquals(1, agent.state().size(), "agent " + index + " lacks what was written for " + Scope.SWARM);

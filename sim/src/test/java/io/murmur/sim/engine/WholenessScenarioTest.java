@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nobody collects what was deleted as long as a part of the swarm may come back that has not heard of it. */
+/** No agent collects a tombstone while a part of the swarm that has missed the deletion may still return. */
 @Tag("slow")
 class WholenessScenarioTest {
     private static final long SEED = 23;
@@ -32,12 +32,12 @@ class WholenessScenarioTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int ROUNDS_PER_SECOND = 5;
     private static final long RETENTION_MILLIS = 31_000;
-    /** Rounds after which what is deleted would be collected where all agree and all are there, and some more. */
+    /** Rounds after which a healthy, converged swarm would collect a tombstone, plus a margin. */
     private static final int RETENTION = 36 * ROUNDS_PER_SECOND;
-    /** Rounds in which everybody knows: a silent group is missed after 5 s, and two levels report and are answered. */
+    /** Rounds until all agents notice a silent group: a 5 s timeout, plus reports and responses over two levels. */
     private static final int NOTICED = 14 * ROUNDS_PER_SECOND;
-    /** Rounds in which everybody knows that all are back: that is said only after another 30 s. */
-    private static final int REASSURED = 45 * ROUNDS_PER_SECOND;
+    /** Rounds until all agents know that every group is back, which is announced only after a further 30 s. */
+    private static final int RECONFIRMED = 45 * ROUNDS_PER_SECOND;
 
     private static final ZoneRange ZONE = new ZoneRange(200, AGENTS);
     private static final byte[] DELETED = {1};
@@ -81,7 +81,7 @@ class WholenessScenarioTest {
         return formed(FormationSettings.lan().forgetNanos());
     }
 
-    private static void pass(Swarm swarm, int rounds) {
+    private static void advance(Swarm swarm, int rounds) {
         for (int round = 0; round < rounds; round++) {
             swarm.advance();
         }
@@ -111,7 +111,7 @@ class WholenessScenarioTest {
         return IntStream.range(0, AGENTS).filter(swarm::running).boxed().toList();
     }
 
-    private static long saying(Swarm swarm, boolean whole) {
+    private static long reporting(Swarm swarm, boolean whole) {
         return running(swarm).stream()
                 .filter(index -> whole(swarm, index) == whole)
                 .count();
@@ -125,48 +125,48 @@ class WholenessScenarioTest {
                 .count();
     }
 
-    /** Has run for so long that everybody would collect. */
-    private static void ripen(Swarm swarm) {
+    /** Writes the key, then runs until every agent is ready to collect tombstones. */
+    private static void warmUp(Swarm swarm) {
         swarm.put(5, DELETED, VALUE);
-        pass(swarm, REASSURED + RETENTION);
-        assertEquals(AGENTS, saying(swarm, true));
+        advance(swarm, RECONFIRMED + RETENTION);
+        assertEquals(AGENTS, reporting(swarm, true));
     }
 
     @Test
-    void everybodySoonKnowsThatAGroupIsOutOfReachAndThatItIsBack() {
+    void allAgentsNoticeAnUnreachableGroupAndItsReturn() {
         try (Swarm swarm = formed()) {
-            pass(swarm, REASSURED);
-            assertEquals(AGENTS, saying(swarm, true));
+            advance(swarm, RECONFIRMED);
+            assertEquals(AGENTS, reporting(swarm, true));
             cut(swarm);
-            pass(swarm, NOTICED);
-            assertEquals(AGENTS, saying(swarm, false));
-            pass(swarm, RETENTION);
-            assertEquals(AGENTS, saying(swarm, false));
+            advance(swarm, NOTICED);
+            assertEquals(AGENTS, reporting(swarm, false));
+            advance(swarm, RETENTION);
+            assertEquals(AGENTS, reporting(swarm, false));
             heal(swarm);
-            pass(swarm, NOTICED + REASSURED);
-            assertEquals(AGENTS, saying(swarm, true));
+            advance(swarm, NOTICED + RECONFIRMED);
+            assertEquals(AGENTS, reporting(swarm, true));
         }
     }
 
     @Test
-    void whatEitherSideWroteIsThereOnReturnAndWhatIsDeletedStaysDeleted() {
+    void writesAndDeletionsSurviveALongPartition() {
         try (Swarm swarm = formed()) {
-            ripen(swarm);
+            warmUp(swarm);
             cut(swarm);
             swarm.put(250, INSIDE, VALUE);
             swarm.put(150, OUTSIDE, VALUE);
             swarm.delete(5, DELETED);
-            pass(swarm, 3 * RETENTION);
+            advance(swarm, 3 * RETENTION);
             assertEquals(ZONE.first(), tombstones(swarm, ZONE.first()), "the agents that still remember the deletion");
             heal(swarm);
-            pass(swarm, NOTICED + REASSURED);
+            advance(swarm, NOTICED + RECONFIRMED);
             for (int index = 0; index < AGENTS; index++) {
                 assertNotNull(held(swarm, index, INSIDE), "written in the zone, at agent " + index);
                 assertNotNull(held(swarm, index, OUTSIDE), "written outside, at agent " + index);
                 Entry deleted = held(swarm, index, DELETED);
                 assertTrue(deleted == null || deleted.isTombstone(), "deleted, at agent " + index);
             }
-            pass(swarm, 2 * RETENTION);
+            advance(swarm, 2 * RETENTION);
             for (int index = 0; index < AGENTS; index++) {
                 assertEquals(null, held(swarm, index, DELETED), "collected, at agent " + index);
                 assertNotNull(held(swarm, index, INSIDE));
@@ -176,35 +176,35 @@ class WholenessScenarioTest {
     }
 
     @Test
-    void whoLeadsNextWaitsForTheGroupAsWell() {
+    void aNewRootLeaderStillWaitsForAnUnreachableGroup() {
         try (Swarm swarm = formed()) {
-            ripen(swarm);
+            warmUp(swarm);
             cut(swarm);
             swarm.delete(5, DELETED);
-            pass(swarm, 2 * NOTICED);
+            advance(swarm, 2 * NOTICED);
             int leader = leader(swarm);
             swarm.leave(leader);
-            pass(swarm, NOTICED);
-            swarm.crash(leader); // it has left, so that nobody counts as dead
-            pass(swarm, 2 * RETENTION);
+            advance(swarm, NOTICED);
+            swarm.crash(leader); // it has left, so no member is marked dead
+            advance(swarm, 2 * RETENTION);
             assertTrue(leader(swarm) != leader);
             assertEquals(
                     0,
                     running(swarm).stream()
                             .mapToInt(index -> agent(swarm, index).roster().dead())
                             .sum());
-            assertEquals(AGENTS - 1, saying(swarm, false));
+            assertEquals(AGENTS - 1, reporting(swarm, false));
             assertEquals(ZONE.first() - 1, tombstones(swarm, ZONE.first()));
         }
     }
 
-    /** The leader of the unit of all groups. */
+    /** Returns the root leader. */
     private static int leader(Swarm swarm) {
         return running(swarm).stream()
                 .filter(index -> {
-                    var seats =
+                    var memberships =
                             ((Hierarchy) agent(swarm, index).extension()).view().memberships();
-                    return seats.size() > 1 && seats.get(1).acts(swarm.nowNanos());
+                    return memberships.size() > 1 && memberships.get(1).acts(swarm.nowNanos());
                 })
                 .findFirst()
                 .orElseThrow();
@@ -213,25 +213,25 @@ class WholenessScenarioTest {
     @Test
     void aGroupThatNeverComesBackIsForgotten() {
         try (Swarm swarm = formed(60 * SECOND)) {
-            ripen(swarm);
+            warmUp(swarm);
             cut(swarm);
             swarm.delete(5, DELETED);
-            pass(swarm, RETENTION);
+            advance(swarm, RETENTION);
             assertEquals(ZONE.first(), tombstones(swarm, ZONE.first()));
-            pass(swarm, NOTICED + 60 * ROUNDS_PER_SECOND + REASSURED + RETENTION);
+            advance(swarm, NOTICED + 60 * ROUNDS_PER_SECOND + RECONFIRMED + RETENTION);
             assertEquals(0, tombstones(swarm, ZONE.first()));
             assertFalse(whole(swarm, ZONE.first()), "an agent that is cut off cannot know");
         }
     }
 
     @Test
-    void aMemberThatCountsAsDeadIsWaitedForByAllGroups() {
+    void allGroupsWaitForAMemberThatIsMarkedDead() {
         try (Swarm swarm = formed()) {
-            ripen(swarm);
+            warmUp(swarm);
             swarm.delete(5, DELETED);
             swarm.crash(299);
-            pass(swarm, NOTICED + 10 * ROUNDS_PER_SECOND);
-            assertEquals(AGENTS - 1, saying(swarm, false));
+            advance(swarm, NOTICED + 10 * ROUNDS_PER_SECOND);
+            assertEquals(AGENTS - 1, reporting(swarm, false));
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The world is the same however it is computed, and time in it is what it says. */
+/** Tests of the engine's determinism, and of tree scenarios that drive a swarm directly. */
 @NullMarked
 package io.murmur.sim.engine;
 

@@ -17,10 +17,10 @@ class OracleTest {
                 .orElseThrow();
     }
 
-    /** The means of k = 3 that the project's design was simulated with. */
+    /** The expected means for k = 3 come from the simulations behind the design. */
     @ParameterizedTest
     @CsvSource({"10, 2.0, 200", "100, 3.9, 200", "1000, 5.1, 100", "10000, 6.7, 40", "100000, 8.0, 8"})
-    void spreadsAsTheLiteratureHasIt(int agents, double mean, int runs) {
+    void theModelMatchesTheReferenceMeans(int agents, double mean, int runs) {
         assertEquals(mean, meanRounds(agents, 0, runs), 0.35);
     }
 
@@ -53,7 +53,7 @@ class OracleTest {
     }
 
     @Test
-    void theHoldersOnlyGrow() {
+    void theNumberOfHoldersNeverDecreases() {
         int[] holders = new Rumor(5_000, 3, 0.2, 42).run();
         assertEquals(1, holders[0]);
         assertEquals(5_000, holders[holders.length - 1]);

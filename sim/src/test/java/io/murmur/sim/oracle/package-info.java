@@ -1,4 +1,4 @@
-/** The oracle, held against the figures of the literature. */
+/** Tests of the abstract model against theory and reference results. */
 @NullMarked
 package io.murmur.sim.oracle;
 

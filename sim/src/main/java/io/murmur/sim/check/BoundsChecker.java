@@ -1,0 +1,66 @@
+package io.murmur.sim.check;
+
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.State;
+import java.util.List;
+
+/** Invariant 6: datagrams per round, entries, bytes and members stay within their limits, whatever peers send. */
+public final class BoundsChecker implements Checker {
+    private final ViolationLog findings = new ViolationLog("bounds hold");
+    private final Bounds bounds;
+    private int[] sent = new int[0];
+    private long lastCheckedRound;
+
+    public BoundsChecker(Bounds bounds) {
+        this.bounds = bounds;
+    }
+
+    @Override
+    public String invariant() {
+        return findings.invariant();
+    }
+
+    @Override
+    public void check(ObservedSwarm view) {
+        if (sent.length != view.capacity()) {
+            sent = new int[view.capacity()];
+        }
+        long rounds = Math.max(1, view.round() - lastCheckedRound);
+        lastCheckedRound = view.round();
+        for (int agent = 0; agent < sent.length; agent++) {
+            int total = view.sent(agent);
+            checkLimit(
+                    view,
+                    agent,
+                    "datagrams since the last look",
+                    total - sent[agent],
+                    rounds * bounds.datagramsPerRound());
+            sent[agent] = total;
+            State state = view.state(agent);
+            Roster roster = view.roster(agent);
+            if (state != null && roster != null) {
+                Limits limits = bounds.settings().limits();
+                checkLimit(view, agent, "entries", state.size(), limits.entriesMax());
+                checkLimit(view, agent, "bytes of state", state.bytes(), limits.stateBytesMax());
+                checkLimit(
+                        view,
+                        agent,
+                        "members",
+                        roster.size(),
+                        bounds.settings().membership().membersMax());
+            }
+        }
+    }
+
+    private void checkLimit(ObservedSwarm view, int agent, String what, long value, long max) {
+        if (value > max) {
+            findings.add(view.round(), "agent " + agent + " has " + value + " " + what + "; the bound is " + max);
+        }
+    }
+
+    @Override
+    public List<Violation> violations() {
+        return findings.all();
+    }
+}

@@ -1,0 +1,101 @@
+package io.murmur.sim.check;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Invariant 8: a written entry is not lost. Between restarts, an agent may replace an entry with a newer one, but may
+ * drop it only if some agent deleted the key. A watermark raised too early is therefore caught at the first agent that
+ * drops an entry, even if others still have it.
+ *
+ * <p>The checker stores only deletions. It compares only states that changed, and each transition once.
+ */
+public final class DurabilityChecker implements Checker {
+    private static final int TRANSITIONS_MAX = 100_000;
+
+    private final ViolationLog findings = new ViolationLog("only the deleted vanishes");
+    /** The newest tombstone seen at any agent, by key. */
+    private final Map<Hash, Entry> deletions = new HashMap<>();
+
+    private final Set<Transition> known = new HashSet<>();
+    private @Nullable Object[] processes = new Object[0];
+    private @Nullable State[] states = new State[0];
+
+    /** A transition that has been checked. Agents in the same state make the same transitions. */
+    private record Transition(@Nullable Hash before, Hash after, boolean sameProcess) {}
+
+    /** An entry that an agent dropped without a replacement. */
+    private record Vanished(int agent, Entry entry) {}
+
+    @Override
+    public String invariant() {
+        return findings.invariant();
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // the same object has been checked already
+    public void check(ObservedSwarm view) {
+        if (states.length != view.capacity()) {
+            processes = new Object[view.capacity()];
+            states = new State[view.capacity()];
+        }
+        List<Vanished> vanished = new ArrayList<>();
+        for (int agent = 0; agent < states.length; agent++) {
+            State before = states[agent];
+            State now = view.state(agent);
+            if (now != null && now != before) {
+                boolean sameProcess = Objects.equals(view.process(agent), processes[agent]);
+                compare(agent, before, now, sameProcess, vanished);
+                states[agent] = now;
+                processes[agent] = view.process(agent);
+            }
+        }
+        for (Vanished each : vanished) { // after the scan: the deleting agent may have a higher index
+            Entry deletion = deletions.get(each.entry.key());
+            if (deletion == null || !deletion.supersedes(each.entry)) {
+                findings.add(view.round(), "agent " + each.agent + " dropped " + each.entry + ", which nobody deleted");
+            }
+        }
+    }
+
+    private void compare(int agent, @Nullable State before, State now, boolean sameProcess, List<Vanished> vanished) {
+        if (known.size() >= TRANSITIONS_MAX) {
+            known.clear();
+        }
+        if (!known.add(new Transition(before == null ? null : before.root(), now.root(), sameProcess))) {
+            return;
+        }
+        if (before == null) {
+            now.trie().forEach(this::learn);
+            return;
+        }
+        before.trie().forEachMissing(now.trie(), this::learn);
+        if (sameProcess) {
+            now.trie().forEachMissing(before.trie(), entry -> {
+                if (!entry.isTombstone() && now.get(entry.key()) == null) {
+                    vanished.add(new Vanished(agent, entry));
+                }
+            });
+        }
+    }
+
+    private void learn(Entry entry) {
+        if (entry.isTombstone()) {
+            deletions.merge(entry.key(), entry, (one, other) -> other.supersedes(one) ? other : one);
+        }
+    }
+
+    @Override
+    public List<Violation> violations() {
+        return findings.all();
+    }
+}

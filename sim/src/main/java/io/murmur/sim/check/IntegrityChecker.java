@@ -1,0 +1,74 @@
+package io.murmur.sim.check;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.merkle.Trie;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.State;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Invariant 2: a state hashes to its root, and its entries are sealed by their owners. Each new state is rehashed from
+ * its encoded entries, up to a limit on states per round and on entries per run.
+ */
+public final class IntegrityChecker implements Checker {
+    private static final int STATES_PER_ROUND = 8;
+    private static final long ENTRIES_MAX = 2_000_000;
+
+    private final ViolationLog findings = new ViolationLog("states hash to their roots");
+    private final Hasher hasher = new Hasher();
+    private final Set<Hash> checked = new HashSet<>();
+    private long entries;
+
+    @Override
+    public String invariant() {
+        return findings.invariant();
+    }
+
+    @Override
+    public void check(ObservedSwarm view) {
+        int budget = STATES_PER_ROUND;
+        for (int agent = 0; agent < view.capacity() && budget > 0 && entries < ENTRIES_MAX; agent++) {
+            State state = view.state(agent);
+            if (state != null && checked.add(state.root())) {
+                checkState(view, agent, state);
+                budget--;
+            }
+        }
+    }
+
+    private void checkState(ObservedSwarm view, int agent, State state) {
+        List<Entry> rehashed = new ArrayList<>();
+        state.trie().forEach(entry -> {
+            rehashed.add(reread(entry));
+            if (!view.genuine(entry)) {
+                findings.add(view.round(), "agent " + agent + " holds " + entry + " without its owner's seal");
+            }
+        });
+        entries += rehashed.size();
+        Trie<Entry> trie = Trie.<Entry>empty().update(rehashed, List.of());
+        if (!hasher.root(trie.hash(hasher), state.watermark()).equals(state.root())) {
+            findings.add(view.round(), "agent " + agent + " holds a state that does not hash to " + state.root());
+        }
+    }
+
+    /** Encodes and decodes an entry, which recomputes its hashes. */
+    private Entry reread(Entry entry) {
+        byte[] bytes = new byte[entry.encodedLength()];
+        entry.encode(bytes, 0);
+        return switch (Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)) {
+            case Entry.Decoding.Decoded decoded -> decoded.entry();
+            case Entry.Decoding.Malformed malformed ->
+                throw new IllegalStateException("cannot decode an encoded entry: " + malformed);
+        };
+    }
+
+    @Override
+    public List<Violation> violations() {
+        return findings.all();
+    }
+}

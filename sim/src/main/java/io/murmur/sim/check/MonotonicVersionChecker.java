@@ -1,0 +1,125 @@
+package io.murmur.sim.check;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.sim.engine.Swarm;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Invariant 1: between restarts, a key's version at an agent never decreases. An entry may disappear only if:
+ * <ul>
+ * <li>a newer entry replaces it,
+ * <li>it is a tombstone below a watermark that the agent has raised,
+ * <li>the agent with the highest watermark has collected it, or
+ * <li>a skewed clock gave it a version that no other agent accepts.
+ * </ul>
+ */
+public final class MonotonicVersionChecker implements Checker {
+    private static final int TRANSITIONS_MAX = 100_000;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    private final ViolationLog findings = new ViolationLog("versions never go back");
+    private final Set<Transition> known = new HashSet<>();
+    private final long intervalNanos;
+    private final long driftNanos;
+    private @Nullable Object[] processes = new Object[0];
+    private @Nullable State[] states = new State[0];
+
+    /**
+     * Creates the checker.
+     *
+     * @param intervalNanos the length of a round
+     * @param driftNanos how far a version may be in the future. An agent with a skewed clock retracts versions beyond
+     *     that, since no other agent accepts them.
+     */
+    public MonotonicVersionChecker(long intervalNanos, long driftNanos) {
+        this.intervalNanos = intervalNanos;
+        this.driftNanos = driftNanos;
+    }
+
+    /** A transition that passed the check. Agents in the same state make the same transitions. */
+    private record Transition(Hash before, Hash after) {}
+
+    @Override
+    public String invariant() {
+        return findings.invariant();
+    }
+
+    @Override
+    public void check(ObservedSwarm view) {
+        if (states.length != view.capacity()) {
+            processes = new Object[view.capacity()];
+            states = new State[view.capacity()];
+        }
+        State mostCollected = mostCollected(view);
+        for (int agent = 0; agent < states.length; agent++) {
+            State now = view.state(agent);
+            State before = states[agent];
+            Object life = view.process(agent);
+            if (before != null && now != null && Objects.equals(life, processes[agent]) && !before.equals(now)) {
+                compare(view.round(), agent, before, now, mostCollected);
+            }
+            states[agent] = now;
+            processes[agent] = life;
+        }
+    }
+
+    /** Returns the state with the highest watermark. Other agents may drop only entries that it does not have. */
+    private static @Nullable State mostCollected(ObservedSwarm view) {
+        State mostCollected = null;
+        for (int agent = 0; agent < view.capacity(); agent++) {
+            State state = view.running(agent) ? view.state(agent) : null;
+            if (state != null && (mostCollected == null || state.watermark() > mostCollected.watermark())) {
+                mostCollected = state;
+            }
+        }
+        return mostCollected;
+    }
+
+    private void compare(long round, int agent, State before, State now, @Nullable State mostCollected) {
+        Transition transition = new Transition(before.root(), now.root());
+        if (known.contains(transition)) {
+            return;
+        }
+        boolean[] valid = {true};
+        boolean raised = now.watermark() > before.watermark();
+        now.trie().forEachMissing(before.trie(), entry -> {
+            Entry held = now.get(entry.key());
+            boolean own = raised && entry.isTombstone() && entry.version() <= now.watermark();
+            boolean collected = own || collected(mostCollected, entry);
+            if (!collected && !ahead(round, entry) && (held == null || !held.supersedes(entry))) {
+                valid[0] = false;
+                findings.add(round, "agent " + agent + " held " + entry + " and now holds " + held);
+            }
+        });
+        if (now.watermark() < before.watermark()) {
+            valid[0] = false;
+            findings.add(round, "agent " + agent + " lowered its watermark");
+        }
+        if (valid[0] && known.size() < TRANSITIONS_MAX) {
+            known.add(transition);
+        }
+    }
+
+    private boolean ahead(long round, Entry entry) {
+        long nowNanos = Swarm.EPOCH_NANOS + (round - 1) * intervalNanos;
+        return Version.millis(entry.version()) > (nowNanos + driftNanos) / NANOS_PER_MILLI;
+    }
+
+    private static boolean collected(@Nullable State mostCollected, Entry entry) {
+        return mostCollected != null
+                && entry.version() <= mostCollected.watermark()
+                && !entry.equals(mostCollected.get(entry.key()));
+    }
+
+    @Override
+    public List<Violation> violations() {
+        return findings.all();
+    }
+}

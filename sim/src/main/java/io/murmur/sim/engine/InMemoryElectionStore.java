@@ -1,0 +1,69 @@
+package io.murmur.sim.engine;
+
+import io.murmur.hierarchical.election.Configuration;
+import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.roster.Address;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The persisted group and election state of an agent that restarts. It is created from the agent's state at its first
+ * restart, so agents that never restart cost nothing.
+ */
+final class InMemoryElectionStore implements ElectionStore {
+    private static final int PEERS_MAX = 64;
+
+    private final Map<Long, HardState> elections = new LinkedHashMap<>();
+    private long group;
+
+    /** Loads what was on disk when the agent stopped. */
+    void restore(Disks.Saved last) {
+        elections.putAll(last.elections());
+        group = last.group();
+    }
+
+    @Override
+    public HardState kept(long of, Configuration founding) {
+        return elections.computeIfAbsent(of, fresh -> HardState.fresh(founding));
+    }
+
+    @Override
+    public boolean keep(long of, long term, long vote) {
+        HardState before = kept(of, Configuration.NONE);
+        elections.put(of, new HardState(term, vote, before.configuration(), before.abstains()));
+        return true;
+    }
+
+    @Override
+    public boolean keep(long of, Configuration configuration) {
+        HardState before = kept(of, Configuration.NONE);
+        elections.put(of, new HardState(before.term(), before.vote(), configuration, before.abstains()));
+        return true;
+    }
+
+    @Override
+    public long group() {
+        return group;
+    }
+
+    @Override
+    public void group(long next) {
+        group = next;
+    }
+
+    /** Returns the addresses of some members that an agent considered live when it stopped. */
+    static List<Address> peers(Agent last) {
+        List<Address> peers = new ArrayList<>();
+        last.roster().any(member -> {
+            if (member.status().live() && member.id() != last.id()) {
+                peers.add(member.address());
+            }
+            return peers.size() >= PEERS_MAX;
+        });
+        return peers;
+    }
+}

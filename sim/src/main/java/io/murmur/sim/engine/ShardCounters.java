@@ -1,0 +1,64 @@
+package io.murmur.sim.engine;
+
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+/** A shard's counters, and a fingerprint of its inputs that does not depend on processing order. */
+final class ShardCounters {
+    private static final int ROOT_AT = 34;
+
+    final long[] events = new long[EventKind.COUNT];
+    long received;
+    long timers;
+    long commands;
+    long sent;
+    long bytesSent;
+    /** Datagrams that carry, offer or request entries. */
+    long entryDatagrams;
+
+    long lost;
+    long posted;
+
+    private long fingerprint;
+
+    void datagram(int receiver, int sender, byte[] bytes, int offset, int length) {
+        received++;
+        long content = length;
+        if (length >= ROOT_AT + Long.BYTES) {
+            content ^= word(bytes, offset + ROOT_AT) ^ Long.rotateLeft(word(bytes, offset + length - Long.BYTES), 17);
+        }
+        fingerprint += mix((long) receiver << 32 | sender, content);
+    }
+
+    void timer(int agent, long token, long now) {
+        timers++;
+        fingerprint += mix(agent * 31L + token, now);
+    }
+
+    /** Returns a sum over all inputs, which is independent of the order in which shards were processed. */
+    long fingerprint() {
+        return fingerprint;
+    }
+
+    private static long word(byte[] bytes, int at) {
+        return DatagramQueue.i64(bytes, at);
+    }
+
+    /** Adds another shard's counters to these. */
+    void add(ShardCounters other) {
+        for (int i = 0; i < events.length; i++) {
+            events[i] += other.events[i];
+        }
+        received += other.received;
+        timers += other.timers;
+        commands += other.commands;
+        sent += other.sent;
+        bytesSent += other.bytesSent;
+        entryDatagrams += other.entryDatagrams;
+        lost += other.lost;
+        fingerprint += other.fingerprint;
+    }
+
+    long inputs() {
+        return received + timers + commands;
+    }
+}

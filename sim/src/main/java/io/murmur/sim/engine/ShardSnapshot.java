@@ -1,0 +1,44 @@
+package io.murmur.sim.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A shard's state between intervals, without its agents.
+ *
+ * @param inFlight the datagrams in flight from its agents
+ */
+@SuppressWarnings("ArrayRecordComponent") // serialised as they are and never compared
+record ShardSnapshot(
+        byte[] generations,
+        boolean[] running,
+        int[] sent,
+        int[] payloads,
+        ShardCounters counters,
+        TimingWheel timers,
+        @Nullable PausedAgents paused,
+        DatagramTamperer.@Nullable Snapshot liars,
+        List<QueueContents> inFlight) {
+    /**
+     * The contents of a datagram queue.
+     *
+     * @param target the receiving shard
+     * @param position the write offset in the last chunk
+     */
+    record QueueContents(int slot, int target, List<byte[]> chunks, int position) {}
+
+    /** Returns the contents of all non-empty queues. */
+    static List<QueueContents> inFlight(@Nullable DatagramQueue[][] queues) {
+        List<QueueContents> mail = new ArrayList<>();
+        for (int slot = 0; slot < queues.length; slot++) {
+            for (int target = 0; target < queues[slot].length; target++) {
+                DatagramQueue queue = queues[slot][target];
+                if (queue != null && !queue.isEmpty()) {
+                    mail.add(queue.contents(slot, target));
+                }
+            }
+        }
+        return mail;
+    }
+}

@@ -1,0 +1,158 @@
+package io.murmur.sim.engine;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A shard's timers in a timing wheel: one slot for each step in the near future, and an overflow list that is scanned
+ * once per revolution. Timers are stored in small, reusable blocks.
+ */
+final class TimingWheel {
+    private static final int SLOTS = 128;
+    private static final int SLOT_MASK = SLOTS - 1;
+    private static final int BLOCK_SHIFT = 6;
+    private static final int BLOCK = 1 << BLOCK_SHIFT;
+
+    private final @Nullable Slot[] slots = new Slot[SLOTS];
+    private final ArrayDeque<Block> idle = new ArrayDeque<>();
+    private final Slot overflow = new Slot();
+    private long[] overflowSteps = new long[8];
+    private long revolutionStart;
+
+    private static final class Block {
+        final int[] agents = new int[BLOCK];
+        final long[] tokens = new long[BLOCK];
+        /** Null while all times are 0, as they always are in lockstep. */
+        int @Nullable [] times;
+
+        void put(int at, int agent, long token, int time) {
+            agents[at] = agent;
+            tokens[at] = token;
+            if (times == null && time != 0) {
+                times = new int[BLOCK];
+            }
+            if (times != null) {
+                times[at] = time;
+            }
+        }
+
+        int time(int at) {
+            return times == null ? 0 : times[at];
+        }
+    }
+
+    /** The timers of one step, in the order in which they were scheduled. */
+    static final class Slot {
+        private @Nullable Block[] blocks = new Block[2];
+        private int size;
+
+        int size() {
+            return size;
+        }
+
+        /** Returns the timer handle that was passed to {@link #add}. */
+        int agent(int index) {
+            return block(index).agents[index & (BLOCK - 1)];
+        }
+
+        long token(int index) {
+            return block(index).tokens[index & (BLOCK - 1)];
+        }
+
+        /** Returns a timer's time, in nanoseconds from the start of the step. */
+        int time(int index) {
+            return block(index).time(index & (BLOCK - 1));
+        }
+
+        private Block block(int index) {
+            Block block = blocks[index >>> BLOCK_SHIFT];
+            if (block == null) {
+                throw new IndexOutOfBoundsException(index);
+            }
+            return block;
+        }
+
+        private void put(int index, int agent, long token, int time) {
+            block(index).put(index & (BLOCK - 1), agent, token, time);
+        }
+    }
+
+    /**
+     * Schedules a timer in a step that has not been drained yet.
+     *
+     * @param time nanoseconds from the start of the step
+     */
+    void add(long step, int agent, long token, int time) {
+        if (step < revolutionStart + SLOTS) {
+            append(slot(step), agent, token, time);
+            return;
+        }
+        if (overflow.size == overflowSteps.length) {
+            overflowSteps = Arrays.copyOf(overflowSteps, 2 * overflow.size);
+        }
+        overflowSteps[overflow.size] = step;
+        append(overflow, agent, token, time);
+    }
+
+    private void append(Slot slot, int agent, long token, int time) {
+        int block = slot.size >>> BLOCK_SHIFT;
+        if (block == slot.blocks.length) {
+            slot.blocks = Arrays.copyOf(slot.blocks, 2 * block);
+        }
+        if (slot.blocks[block] == null) {
+            slot.blocks[block] = idle.isEmpty() ? new Block() : idle.pop();
+        }
+        slot.put(slot.size++, agent, token, time);
+    }
+
+    private Slot slot(long step) {
+        int index = (int) step & SLOT_MASK;
+        Slot slot = slots[index];
+        if (slot == null) {
+            slot = new Slot();
+            slots[index] = slot;
+        }
+        return slot;
+    }
+
+    /** Removes and returns a step's timers, or null if there are none. Every step must be drained, in order from 0. */
+    @Nullable
+    Slot drain(long step) {
+        if (step >= revolutionStart + SLOTS) {
+            revolutionStart = step & ~(long) SLOT_MASK;
+            cascade();
+        }
+        int index = (int) step & SLOT_MASK;
+        Slot slot = slots[index];
+        slots[index] = null;
+        return slot;
+    }
+
+    private void cascade() {
+        int kept = 0;
+        for (int i = 0; i < overflow.size; i++) {
+            if (overflowSteps[i] < revolutionStart + SLOTS) {
+                append(slot(overflowSteps[i]), overflow.agent(i), overflow.token(i), overflow.time(i));
+            } else {
+                overflow.put(kept, overflow.agent(i), overflow.token(i), overflow.time(i));
+                overflowSteps[kept++] = overflowSteps[i];
+            }
+        }
+        overflow.size = kept;
+    }
+
+    /** Releases a drained slot's blocks for reuse. */
+    void recycle(Slot slot) {
+        for (Block block : slot.blocks) {
+            if (block != null) {
+                idle.push(block);
+            }
+        }
+    }
+
+    /** Frees the unused blocks. */
+    void trim() {
+        idle.clear();
+    }
+}

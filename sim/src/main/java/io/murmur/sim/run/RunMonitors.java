@@ -1,0 +1,52 @@
+package io.murmur.sim.run;
+
+import io.murmur.protocol.host.Event;
+import io.murmur.sim.engine.EventSink;
+import io.murmur.sim.engine.Plan;
+import io.murmur.sim.scenario.Fault;
+import io.murmur.sim.scenario.Scenario;
+
+/** The event consumers that contribute to a run's result. They are part of a checkpoint. */
+record RunMonitors(UpdateTracker tracker, FalseDeaths falseDeaths, RejectedForgeries lies, PatternChecker patterns) {
+    /** Creates the monitors for a new run. */
+    static RunMonitors of(Scenario scenario, Plan plan, UpdateTracker tracker) {
+        return new RunMonitors(
+                tracker,
+                new FalseDeaths(plan.capacity(), plan.settings().gossip().intervalNanos()),
+                new RejectedForgeries(),
+                new PatternChecker(scenario.expectations()));
+    }
+
+    /** Returns sinks that feed these monitors, the telemetry and the run's observer. */
+    EventSink.Factory sinks(Scenario scenario, EventSink.Factory telemetry, Chronicler observer) {
+        boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
+        EventSink.Factory standard = patterns.wrap(standard(telemetry));
+        EventSink.Factory all = liars ? both(standard, lies) : standard;
+        return observer.equals(Chronicler.NONE) ? all : both(all, observer);
+    }
+
+    private static EventSink.Factory both(EventSink.Factory standard, EventSink.Factory additional) {
+        return (first, count) -> new TeeSink(standard.open(first, count), additional.open(first, count));
+    }
+
+    private EventSink.Factory standard(EventSink.Factory telemetry) {
+        return (first, count) -> {
+            EventSink spread = tracker.log().open(first, count);
+            EventSink deaths = falseDeaths.open(first, count);
+            EventSink signals = telemetry.open(first, count);
+            return new EventSink() {
+                @Override
+                public void observe(int agent, long nowNanos, Event event) {
+                    spread.observe(agent, nowNanos, event);
+                    deaths.observe(agent, nowNanos, event);
+                    signals.observe(agent, nowNanos, event);
+                }
+
+                @Override
+                public boolean followsExchanges() {
+                    return signals.followsExchanges();
+                }
+            };
+        };
+    }
+}

@@ -1,0 +1,120 @@
+package io.murmur.sim.run;
+
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.roster.Member;
+import io.murmur.sim.engine.Population;
+import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.network.Regions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the groups and the tree that the agents have formed. */
+final class TreeChecks {
+    private final Swarm swarm;
+
+    TreeChecks(Swarm swarm) {
+        this.swarm = swarm;
+    }
+
+    /** Returns whether all live agents are in groups of valid size, each with an acting leader. */
+    boolean areGroups() {
+        HierarchySettings settings = swarm.plan().hierarchy();
+        Map<Long, Integer> sizes = new HashMap<>();
+        Set<Long> led = new HashSet<>();
+        for (int index = 0; index < swarm.places(); index++) {
+            Hierarchy hierarchy = UpdateTracker.live(swarm, index) ? hierarchy(index) : null;
+            Descriptor group = hierarchy == null ? null : hierarchy.tree().unit(0);
+            if (hierarchy != null && group == null) {
+                return false;
+            }
+            if (hierarchy != null && group != null) {
+                sizes.merge(group.group(), 1, Integer::sum);
+                led.addAll(hierarchy.led(swarm.nowNanos()));
+            }
+        }
+        return settings != null && fit(sizes, settings) && led.containsAll(sizes.keySet());
+    }
+
+    /**
+     * Returns whether all live agents are in one tree and in contact with its root, and every group has a valid size
+     * and an acting leader.
+     */
+    boolean isOneTree() {
+        HierarchySettings settings = swarm.plan().hierarchy();
+        Map<Long, Integer> sizes = new HashMap<>();
+        Set<Long> led = new HashSet<>();
+        Set<Long> tops = new HashSet<>();
+        for (int index = 0; index < swarm.places(); index++) {
+            if (UpdateTracker.live(swarm, index)) {
+                TreeView view = view(index);
+                if (view == null || view.memberships().isEmpty() || view.cutOff()) {
+                    return false;
+                }
+                sizes.merge(view.group(0).group(), 1, Integer::sum);
+                tops.add(view.group(view.tree().top()).group());
+                view.memberships().stream()
+                        .filter(membership -> membership.acts(swarm.nowNanos()))
+                        .forEach(membership -> led.add(membership.group()));
+            }
+        }
+        return settings != null
+                && tops.size() == 1
+                && led.containsAll(tops)
+                && fit(sizes, settings)
+                && led.containsAll(sizes.keySet());
+    }
+
+    /** Returns the mean fraction of an agent's group peers that are in its own region. */
+    double sameRegionShare() {
+        Regions regions = swarm.plan().conditions().regions();
+        long near = 0;
+        long all = 0;
+        for (int index = 0; index < swarm.places(); index++) {
+            Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
+            if (agent != null) {
+                int self = index;
+                List<Member> peers = peers(agent);
+                all += peers.size();
+                near += peers.stream()
+                        .filter(peer -> regions.near(self, Population.indexOf(peer.address())))
+                        .count();
+            }
+        }
+        return all == 0 ? 1 : (double) near / all;
+    }
+
+    private static List<Member> peers(Agent agent) {
+        List<Member> peers = new ArrayList<>();
+        agent.roster().forEach(member -> {
+            if (member.status().live() && member.id() != agent.id()) {
+                peers.add(member);
+            }
+        });
+        return peers;
+    }
+
+    private static boolean fit(Map<Long, Integer> sizes, HierarchySettings settings) {
+        int max = settings.formation().groupMax();
+        int min = sizes.size() == 1 ? 1 : settings.formation().groupMin();
+        return sizes.values().stream().allMatch(size -> size >= min && size <= max);
+    }
+
+    private @Nullable TreeView view(int index) {
+        Hierarchy hierarchy = hierarchy(index);
+        return hierarchy == null ? null : hierarchy.view();
+    }
+
+    private @Nullable Hierarchy hierarchy(int index) {
+        Agent agent = swarm.agent(index);
+        return agent != null && agent.extension() instanceof Hierarchy hierarchy ? hierarchy : null;
+    }
+}
