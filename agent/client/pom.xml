@@ -13,7 +13,7 @@
 
   <artifactId>murmur-client</artifactId>
   <name>Murmur :: client</name>
-  <description>The Java client for applications beside an agent.</description>
+  <description>The Java client for the HTTP API of a Murmur agent.</description>
 
   <properties>
     <!-- Applications may run on an older JDK than agents. -->
@@ -85,7 +85,7 @@
   </build>
 
   <profiles>
-    <!-- `mvn -Pdist package -pl agent/client -am` makes what is published: sources, documentation, and a pom without a parent. -->
+    <!-- `mvn -Pdist package -pl agent/client -am` builds the published artefacts: sources, documentation, and a pom without a parent. -->
     <profile>
       <id>dist</id>
       <build>

@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- An application that uses the client. It is no part of Murmur's own build. -->
+  <!-- An application that uses the client. It is not part of Murmur's own build. -->
   <groupId>com.example</groupId>
   <artifactId>shift</artifactId>
   <version>1</version>

@@ -5,25 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How an agent is.
+ * The health of an agent.
  *
- * @param isReady whether it is a member of the swarm and can do what it is asked
+ * @param isReady whether the agent has joined the swarm and can serve requests
  * @param lifecycle {@code new}, {@code joining}, {@code ready}, {@code silent}, {@code leaving} or {@code left}
- * @param members how many live agents it knows, itself included
- * @param entries how many entries it holds
- * @param troubles all that is wrong with it now
+ * @param members the number of live members that it knows, including itself
+ * @param entries the number of entries that it stores
+ * @param troubles its current health problems
  */
 public record AgentHealth(boolean isReady, String lifecycle, int members, int entries, List<Trouble> troubles) {
-    /** Keeps its own copy of the list. */
+    /** Copies the list of troubles. */
     public AgentHealth {
         troubles = List.copyOf(troubles);
     }
 
     /**
-     * Something that is wrong with an agent.
+     * A health problem of an agent.
      *
-     * @param kind such as {@code store} or {@code clock}
-     * @param reason one sentence for operators
+     * @param kind the kind of problem, such as {@code store} or {@code clock}
+     * @param reason a one-sentence explanation for operators
      */
     public record Trouble(String kind, String reason) {}
 

@@ -23,10 +23,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to one agent. An answer that is a refusal becomes an exception. */
+/** Sends HTTP requests to one agent, and turns error responses into exceptions. */
 final class AgentRequests {
-    /** The time for an answer of an agent that does not have to wait for others. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** The timeout of requests that the agent serves without waiting for other agents. */
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PROBLEM = "urn:murmur:problem:";
@@ -41,14 +41,14 @@ final class AgentRequests {
         this.token = token;
     }
 
-    /** @throws IllegalArgumentException if this is no address of an API */
+    /** @throws IllegalArgumentException if the address is not an HTTP or HTTPS address */
     static AgentRequests to(String address) {
         String full = address.contains("://") ? address : "http://" + address;
         URI uri = URI.create(full.endsWith("/") ? full.substring(0, full.length() - 1) : full);
         if (address.startsWith("unix:")
                 || uri.getHost() == null
                 || !String.valueOf(uri.getScheme()).matches("https?")) {
-            throw new IllegalArgumentException("not an address of an API: " + address + ", expected http://host:port");
+            throw new IllegalArgumentException("invalid API address: " + address + ", expected http://host:port");
         }
         return new AgentRequests(http().build(), uri.toString(), null);
     }
@@ -56,7 +56,7 @@ final class AgentRequests {
     private static HttpClient.Builder http() {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .executor(task -> Thread.ofVirtual().name("murmur-client").start(task));
     }
 
@@ -66,18 +66,18 @@ final class AgentRequests {
 
     AgentRequests with(String bearer) {
         AgentRequests changed = new AgentRequests(http, base, bearer);
-        changed.request("/"); // throws if it cannot be part of a request
+        changed.request("/"); // fails early if the token is not a valid header value
         return changed;
     }
 
     /**
-     * Escapes a key or a parameter for a URL.
+     * URL-encodes a key or a parameter.
      *
-     * @throws IllegalArgumentException if the text has half a character, which would silently become another one
+     * @throws IllegalArgumentException if the text has an unpaired surrogate, which encoding would silently replace
      */
-    static String escaped(String text) {
+    static String urlEncode(String text) {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw new IllegalArgumentException("no text: it has half of a surrogate pair");
+            throw new IllegalArgumentException("the text contains an unpaired surrogate");
         }
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
@@ -87,27 +87,30 @@ final class AgentRequests {
         return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 
-    /** Returns the document that the agent answers. */
-    JsonNode document(HttpRequest.Builder request, Duration patience) {
-        return document(send(request, patience));
+    /** Sends a request and returns the JSON response. */
+    JsonNode document(HttpRequest.Builder request, Duration timeout) {
+        return document(send(request, timeout));
     }
 
     JsonNode get(String path) {
-        return document(request(path), PATIENCE);
+        return document(request(path), TIMEOUT);
     }
 
-    /** Returns the body that the agent answers. */
-    byte[] bytes(HttpRequest.Builder request, Duration patience) {
-        HttpResponse<byte[]> response = send(request, patience);
+    /** Sends a request and returns the raw response body. */
+    byte[] bytes(HttpRequest.Builder request, Duration timeout) {
+        HttpResponse<byte[]> response = send(request, timeout);
         if (response.statusCode() != 200) {
-            throw refusal(response.statusCode(), response.body());
+            throw error(response.statusCode(), response.body());
         }
         return response.body();
     }
 
-    /** Returns the document of an answer that may have a status of its own, as that of the agent's health does. */
+    /**
+     * Like {@link #get}, but accepts any status unless the body is a problem document. Health checks use the status as
+     * a result.
+     */
     JsonNode report(String path) {
-        HttpResponse<byte[]> response = send(request(path), PATIENCE);
+        HttpResponse<byte[]> response = send(request(path), TIMEOUT);
         boolean problem =
                 response.headers().firstValue("Content-Type").orElse("").startsWith("application/problem+json");
         return problem ? document(response) : read(response.statusCode(), response.body());
@@ -115,68 +118,68 @@ final class AgentRequests {
 
     private JsonNode document(HttpResponse<byte[]> response) {
         if (response.statusCode() != 200) {
-            throw refusal(response.statusCode(), response.body());
+            throw error(response.statusCode(), response.body());
         }
         return read(response.statusCode(), response.body());
     }
 
-    /** Opens an answer that goes on until it is closed. */
+    /** Opens a streaming response. The caller must close it. */
     InputStream stream(HttpRequest.Builder request) {
-        CompletableFuture<HttpResponse<InputStream>> answer =
+        CompletableFuture<HttpResponse<InputStream>> pending =
                 http.sendAsync(request.build(), BodyHandlers.ofInputStream());
         try {
-            HttpResponse<InputStream> response = answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            HttpResponse<InputStream> response = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (response.statusCode() == 200) {
                 return response.body();
             }
             try (InputStream body = response.body()) {
-                throw refusal(response.statusCode(), body.readAllBytes());
+                throw error(response.statusCode(), body.readAllBytes());
             }
         } catch (ExecutionException e) {
-            throw silence(e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause()));
+            throw unreachable(e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause()));
         } catch (TimeoutException e) {
-            answer.cancel(true);
-            throw silence(new HttpTimeoutException("no answer"));
+            pending.cancel(true);
+            throw unreachable(new HttpTimeoutException("request timed out"));
         } catch (IOException e) {
-            throw silence(e);
+            throw unreachable(e);
         } catch (InterruptedException e) {
-            answer.cancel(true);
+            pending.cancel(true);
             throw MurmurException.interrupted(e);
         }
     }
 
-    private HttpResponse<byte[]> send(HttpRequest.Builder request, Duration patience) {
+    private HttpResponse<byte[]> send(HttpRequest.Builder request, Duration timeout) {
         try {
-            return http.send(request.timeout(patience).build(), BodyHandlers.ofByteArray());
+            return http.send(request.timeout(timeout).build(), BodyHandlers.ofByteArray());
         } catch (IOException e) {
-            throw silence(e);
+            throw unreachable(e);
         } catch (InterruptedException e) {
             throw MurmurException.interrupted(e);
         }
     }
 
-    private AgentUnreachableException silence(IOException cause) {
+    private AgentUnreachableException unreachable(IOException cause) {
         return new AgentUnreachableException(reason(cause), cause);
     }
 
     private String reason(IOException cause) {
         if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
-            return "no agent answers at " + base + "; nothing was sent";
+            return "cannot connect to the agent at " + base + "; nothing was sent";
         }
         if (cause instanceof HttpTimeoutException) {
-            return "the agent at " + base + " does not answer in time";
+            return "the agent at " + base + " did not respond in time";
         }
         if (cause instanceof SSLException) {
-            return "no safe connection to the agent at " + base + ": " + cause.getMessage();
+            return "TLS connection to the agent at " + base + " failed: " + cause.getMessage();
         }
-        return "the connection to the agent at " + base + " ended before it answered";
+        return "the connection to the agent at " + base + " closed before it responded";
     }
 
-    private MurmurException refusal(int status, byte[] body) {
+    private MurmurException error(int status, byte[] body) {
         JsonNode problem = read(status, body);
         String type = problem.path("type").asText();
         if (!type.startsWith(PROBLEM)) {
-            throw stranger(status, null);
+            throw unexpectedResponse(status, null);
         }
         String kind = type.substring(PROBLEM.length());
         String message =
@@ -197,17 +200,17 @@ final class AgentRequests {
                 return document;
             }
         } catch (IOException e) {
-            throw stranger(status, e);
+            throw unexpectedResponse(status, e);
         }
-        throw stranger(status, null);
+        throw unexpectedResponse(status, null);
     }
 
-    private MurmurException stranger(int status, @Nullable IOException cause) {
-        String message = "the API at " + base + " answered " + status + " and no document, is this an agent of Murmur?";
+    private MurmurException unexpectedResponse(int status, @Nullable IOException cause) {
+        String message = "unexpected response from " + base + " (status " + status + "); is this a Murmur agent?";
         return new MurmurException("answer", status, message, cause);
     }
 
-    /** Reads the document in an event. */
+    /** Parses the data of an event. */
     JsonNode document(ServerEvent event) {
         return read(200, event.data().getBytes(StandardCharsets.UTF_8));
     }

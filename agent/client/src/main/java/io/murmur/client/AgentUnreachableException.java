@@ -1,7 +1,8 @@
 package io.murmur.client;
 
 /**
- * No agent answered. A read can be repeated. A write may have been done or not, unless the message says that nothing was sent.
+ * Thrown when the agent does not respond. A read is safe to retry. A write may or may not have been applied, unless the
+ * message contains "nothing was sent".
  */
 public final class AgentUnreachableException extends MurmurException {
     private static final long serialVersionUID = 1;
@@ -10,7 +11,7 @@ public final class AgentUnreachableException extends MurmurException {
         super("unreachable", 0, message, cause);
     }
 
-    /** Returns true: the agent may answer again later. */
+    /** Returns true, because the agent may become reachable again. */
     @Override
     public boolean isTemporary() {
         return true;

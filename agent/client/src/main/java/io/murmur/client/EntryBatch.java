@@ -10,9 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Up to 128 changes of entries, each of another key. {@link #write} makes all of them or none. Not for several threads at once.
- */
+/** A batch of up to 128 changes to distinct keys. {@link #write} applies all of them or none. Not thread-safe. */
 public final class EntryBatch {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -30,48 +28,48 @@ public final class EntryBatch {
         document.putArray("changes");
     }
 
-    /** Adds a value, up to the agents' setting {@code limits.value}. */
+    /** Adds a write. The size of the value is limited by the agent's {@code limits.value} setting. */
     public EntryBatch put(String key, byte[] value) {
         return put(key, value, JSON.objectNode());
     }
 
-    /** Adds a text. */
+    /** Adds a write of a UTF-8 string. */
     public EntryBatch put(String key, String value) {
         return put(key, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Adds a text, for the case that there is no entry. */
+    /** Adds a write that requires the entry to be absent. */
     public EntryBatch putIfAbsent(String key, String value) {
         return put(
                 key, value.getBytes(StandardCharsets.UTF_8), JSON.objectNode().put("ifAbsent", true));
     }
 
-    /** Adds a text, for the case that the entry still has this version. */
+    /** Adds a write that requires the entry to have the given version. */
     public EntryBatch putIfVersion(String key, String version, String value) {
         return put(
                 key, value.getBytes(StandardCharsets.UTF_8), JSON.objectNode().put("ifMatch", version));
     }
 
-    /** Adds the deletion of an entry, which must be there. */
+    /** Adds a deletion. The entry must exist. */
     public EntryBatch delete(String key) {
         change(key).put("delete", true);
         return this;
     }
 
-    /** Adds the deletion of an entry, for the case that it still has this version. */
+    /** Adds a deletion that requires the entry to have the given version. */
     public EntryBatch deleteIfVersion(String key, String version) {
         change(key).put("delete", true).put("ifMatch", version);
         return this;
     }
 
-    private EntryBatch put(String key, byte[] value, ObjectNode terms) {
+    private EntryBatch put(String key, byte[] value, ObjectNode options) {
         if (!lifetime.ttl().isEmpty()) {
-            terms.put("ttl", lifetime.ttl());
+            options.put("ttl", lifetime.ttl());
         }
-        if (lifetime.asAgent()) {
-            terms.put("lifetime", "owner");
+        if (lifetime.boundToAgent()) {
+            options.put("lifetime", "owner");
         }
-        change(key).put("valueBase64", value).setAll(terms);
+        change(key).put("valueBase64", value).setAll(options);
         return this;
     }
 
@@ -82,17 +80,16 @@ public final class EntryBatch {
     }
 
     /**
-     * Makes all changes.
+     * Applies the batch.
      *
-     * @return the versions of the entries, in the order of the changes
-     * @throws VersionConflictException if a condition does not hold, or an entry that is to be deleted is not there. Then nothing
-     *     was changed
+     * @return the new versions, in the order in which the changes were added
+     * @throws VersionConflictException if a condition fails or an entry to delete does not exist; no change is applied
      */
     public List<String> write() {
         HttpRequest.Builder request =
                 requests.request("/v1/entries").POST(BodyPublishers.ofString(document.toString()));
         List<String> versions = new ArrayList<>();
-        for (JsonNode entry : requests.document(request, AgentRequests.PATIENCE).path("entries")) {
+        for (JsonNode entry : requests.document(request, AgentRequests.TIMEOUT).path("entries")) {
             versions.add(entry.path("version").asText());
         }
         return versions;

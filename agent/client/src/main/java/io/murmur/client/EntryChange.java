@@ -1,25 +1,26 @@
 package io.murmur.client;
 
-/** What a watch of entries tells. */
+/** An event from {@link SwarmEntries#watch}. */
 public sealed interface EntryChange {
     /**
      * An entry was written.
      *
-     * @param entry as it is now
+     * @param entry the new state of the entry
      */
     record Put(SwarmEntry entry) implements EntryChange {}
 
     /**
-     * An entry was deleted.
+     * An entry was deleted or has expired.
      *
-     * @param key of the entry
-     * @param version of the deletion
+     * @param key the key of the entry
+     * @param version the version of the deletion, or of the expired entry
      */
     record Delete(String key, String version) implements EntryChange {}
 
     /**
-     * The application should read all entries that it needs, because it may have missed changes. Each watch begins with it. It
-     * comes again if the agent started anew, or if the watch was away for too long. All later changes are told.
+     * Changes may have been missed, so the application should reload the entries that it needs. This is the first event
+     * of every watch. It recurs if the agent restarts or the watch is disconnected for too long. All later changes are
+     * delivered.
      */
     record Reset() implements EntryChange {}
 }

@@ -3,14 +3,14 @@ package io.murmur.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
-/** Follows entries. */
-final class EntryChanges implements Followed<EntryChange> {
+/** Decodes the event stream of an entry watch. */
+final class EntryChanges implements WatchDecoder<EntryChange> {
     private final AgentRequests requests;
     private final String path;
     private final boolean owned;
-    private boolean begun;
+    private boolean started;
 
-    /** @param owned whether keys with writers are followed, or those that anybody may write */
+    /** @param owned true to watch keys with restricted writers, false for keys that any agent may write */
     EntryChanges(AgentRequests requests, String path, boolean owned) {
         this.requests = requests;
         this.path = path;
@@ -23,9 +23,9 @@ final class EntryChanges implements Followed<EntryChange> {
     }
 
     @Override
-    public @Nullable EntryChange tell(ServerEvent event) {
-        boolean first = !begun;
-        begun = true;
+    public @Nullable EntryChange decode(ServerEvent event) {
+        boolean first = !started;
+        started = true;
         if (first || event.name().equals("reset")) {
             return new EntryChange.Reset();
         }

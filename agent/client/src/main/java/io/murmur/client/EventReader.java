@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads server-sent events from a connection. Another thread may close it meanwhile. That is why it does not use the readers of
- * the JDK, whose {@code close} waits for a blocked {@code read}.
+ * Parses server-sent events. Another thread may close it during a read, so it avoids the JDK's readers, whose
+ * {@code close} waits for a blocked {@code read}.
  */
 final class EventReader implements AutoCloseable {
     private final InputStream connection;
@@ -20,7 +20,7 @@ final class EventReader implements AutoCloseable {
         this.buffered = new BufferedInputStream(connection);
     }
 
-    /** Waits for the next event. Returns null at the end. An event that ends in the middle does not count. */
+    /** Blocks until the next event. Returns null at the end of the stream, discarding any incomplete event. */
     @Nullable
     ServerEvent next() throws IOException {
         String name = "";
@@ -35,7 +35,7 @@ final class EventReader implements AutoCloseable {
                 case "id" -> id = value;
                 case "data" -> data = data.isEmpty() ? value : data + "\n" + value;
                 default -> {
-                    // a comment, or a field of a later release
+                    // a comment, or a field added by a later release
                 }
             }
             if (line.isEmpty() && !name.isEmpty()) {

@@ -5,15 +5,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader of the agent's group. In a small swarm, that is the leader of all.
+ * The leader of the agent's group. In a swarm that fits into one group, this is the leader of the swarm.
  *
- * @param group the id of the group. Null while the agent is in none
- * @param leader the id of the leader. Null while none is known
- * @param name of the leader. Null if it is not known
- * @param address of the leader, for datagrams. Null if it is not known
- * @param term the fencing token: each new leader of the group has a higher one. Terms of two groups cannot be compared
- * @param acts whether the agent that was asked is the leader, and may act now
- * @param leaseEnds until when it may act unless the lease is renewed, by the agent's clock. Null if it may not act
+ * @param group the group's id; null while the agent is not in a group
+ * @param leader the leader's id; null while no leader is known
+ * @param name the leader's name; null if unknown
+ * @param address the leader's gossip address; null if unknown
+ * @param term the fencing token, which increases with each new leader of the group. Terms of different groups are not
+ *     comparable
+ * @param acts whether the client's agent is the leader and holds a valid lease
+ * @param leaseEnds when the lease expires unless it is renewed, by the agent's clock; null if {@code acts} is false
  */
 public record GroupLeader(
         @Nullable String group,
@@ -36,12 +37,12 @@ public record GroupLeader(
                 leaseEnds.isNumber() ? Instant.ofEpochMilli(leaseEnds.asLong()) : null);
     }
 
-    /** Returns what is left to know when the agent does not answer. */
+    /** Returns the state to assume while the agent is unreachable. */
     GroupLeader unknown() {
         return new GroupLeader(group, null, null, null, term, false, null);
     }
 
-    /** Returns the same without the end of the lease, which moves all the time. */
+    /** Drops the lease expiry, which changes with every renewal. */
     GroupLeader withoutLease() {
         return new GroupLeader(group, leader, name, address, term, acts, null);
     }

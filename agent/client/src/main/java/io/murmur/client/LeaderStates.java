@@ -3,10 +3,10 @@ package io.murmur.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the leader. An agent that does not answer may have lost its lease. So a lost connection says that the agent may not act,
- * until the agent says otherwise.
+ * Decodes the event stream of a leader watch. An unreachable agent may have lost its lease, so a disconnect is reported
+ * as a loss of leadership.
  */
-final class LeaderStates implements Followed<GroupLeader> {
+final class LeaderStates implements WatchDecoder<GroupLeader> {
     private final AgentRequests requests;
     private @Nullable GroupLeader last;
 
@@ -20,17 +20,17 @@ final class LeaderStates implements Followed<GroupLeader> {
     }
 
     @Override
-    public @Nullable GroupLeader tell(ServerEvent event) {
-        return event.name().equals("leader") ? news(GroupLeader.of(requests.document(event))) : null;
+    public @Nullable GroupLeader decode(ServerEvent event) {
+        return event.name().equals("leader") ? ifChanged(GroupLeader.of(requests.document(event))) : null;
     }
 
     @Override
-    public @Nullable GroupLeader lose() {
-        return last == null ? null : news(last.unknown());
+    public @Nullable GroupLeader onDisconnect() {
+        return last == null ? null : ifChanged(last.unknown());
     }
 
-    /** Returns a state unless it is the last one, which another connection tells again. */
-    private @Nullable GroupLeader news(GroupLeader now) {
+    /** Returns null for an unchanged state, which the agent resends after a reconnect. */
+    private @Nullable GroupLeader ifChanged(GroupLeader now) {
         if (now.withoutLease().equals(last)) {
             return null;
         }

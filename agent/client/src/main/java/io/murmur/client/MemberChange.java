@@ -1,17 +1,18 @@
 package io.murmur.client;
 
-/** What a watch of members tells. */
+/** An event from {@link MurmurClient#watchMembers}. */
 public sealed interface MemberChange {
     /**
-     * A member is new or has changed.
+     * A member has joined or changed.
      *
-     * @param member as it is now
+     * @param member the new state of the member
      */
     record Update(SwarmMember member) implements MemberChange {}
 
     /**
-     * The application should read all members, because it may have missed changes. Each watch begins with it. It comes again if
-     * the agent started anew, or if the watch was away for too long. All later changes are told.
+     * Changes may have been missed, so the application should reload the members. This is the first event of every
+     * watch. It recurs if the agent restarts or the watch is disconnected for too long. All later changes are
+     * delivered.
      */
     record Reset() implements MemberChange {}
 }

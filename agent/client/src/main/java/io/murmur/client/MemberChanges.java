@@ -3,10 +3,10 @@ package io.murmur.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
-/** Follows members. */
-final class MemberChanges implements Followed<MemberChange> {
+/** Decodes the event stream of a member watch. */
+final class MemberChanges implements WatchDecoder<MemberChange> {
     private final AgentRequests requests;
-    private boolean begun;
+    private boolean started;
 
     MemberChanges(AgentRequests requests) {
         this.requests = requests;
@@ -18,9 +18,9 @@ final class MemberChanges implements Followed<MemberChange> {
     }
 
     @Override
-    public @Nullable MemberChange tell(ServerEvent event) {
-        boolean first = !begun;
-        begun = true;
+    public @Nullable MemberChange decode(ServerEvent event) {
+        boolean first = !started;
+        started = true;
         if (first || event.name().equals("reset")) {
             return new MemberChange.Reset();
         }

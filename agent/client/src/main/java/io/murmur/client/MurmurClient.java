@@ -7,12 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The application's way to the agent beside it. It never changes, holds nothing that has to be closed, and any number of threads
- * can share it.
- */
+/** A client for one agent, usually the local one. It is immutable and thread-safe, and does not need to be closed. */
 public final class MurmurClient {
-    private static final String STANDARD = "http://127.0.0.1:7947";
+    private static final String DEFAULT_ADDRESS = "http://127.0.0.1:7947";
 
     private final AgentRequests requests;
 
@@ -21,11 +18,11 @@ public final class MurmurClient {
     }
 
     /**
-     * Returns a client for the agent that the environment names, as the command {@code murmur} finds it: at {@code MURMUR_API},
-     * or else at {@code http://127.0.0.1:7947}, with the token in {@code MURMUR_TOKEN} and the authorities in the file {@code
-     * MURMUR_CA} if there are any.
+     * Creates a client from the same environment variables as the {@code murmur} command. {@code MURMUR_API} is the
+     * address, by default {@code http://127.0.0.1:7947}. {@code MURMUR_TOKEN} is an optional token, and
+     * {@code MURMUR_CA} an optional file of CA certificates.
      *
-     * @throws IllegalArgumentException if one of these variables makes no sense
+     * @throws IllegalArgumentException if one of these variables is invalid
      */
     public static MurmurClient create() {
         return of(System.getenv());
@@ -35,36 +32,35 @@ public final class MurmurClient {
         String address = environment.getOrDefault("MURMUR_API", "");
         String token = environment.getOrDefault("MURMUR_TOKEN", "");
         String authorities = environment.getOrDefault("MURMUR_CA", "");
-        MurmurClient client = at(address.isBlank() ? STANDARD : address);
+        MurmurClient client = at(address.isBlank() ? DEFAULT_ADDRESS : address);
         client = token.isBlank() ? client : client.withToken(token);
         return authorities.isBlank() ? client : client.withAuthorities(Path.of(authorities));
     }
 
     /**
-     * Returns a client for the agent whose API is at an address.
+     * Creates a client for the API at the given address.
      *
-     * @param address such as {@code http://127.0.0.1:7947}; {@code http://} may be left out
-     * @throws IllegalArgumentException if it is not an address of an API
+     * @param address such as {@code http://127.0.0.1:7947}; the {@code http://} is optional
+     * @throws IllegalArgumentException if the address is not an HTTP or HTTPS address
      */
     public static MurmurClient at(String address) {
         return new MurmurClient(AgentRequests.to(address.strip()));
     }
 
     /**
-     * Returns a client that shows the agent a token with each request.
+     * Returns a client that sends this bearer token with every request.
      *
-     * @throws IllegalArgumentException if the token cannot be sent
+     * @throws IllegalArgumentException if the token is not a valid header value
      */
     public MurmurClient withToken(String token) {
         return new MurmurClient(requests.with(token.strip()));
     }
 
     /**
-     * Returns a client that trusts these authorities instead of those of the JDK, for an address that begins with {@code
-     * https://}.
+     * Returns a client that verifies HTTPS connections against these certificate authorities instead of the JDK's.
      *
-     * @param file with their certificates, in the PEM format
-     * @throws IllegalArgumentException if there are none in the file
+     * @param file the CA certificates, in PEM format
+     * @throws IllegalArgumentException if the file is unreadable or contains no certificate
      */
     public MurmurClient withAuthorities(Path file) {
         return new MurmurClient(requests.with(TrustedAuthorities.in(file)));
@@ -76,22 +72,24 @@ public final class MurmurClient {
     }
 
     /**
-     * Returns the leader of the agent's group, and whether this agent may act. Ask right before you act, and pass on the term as
-     * a fencing token. Throws a {@link MurmurException} of the kind {@code flat} if the swarm has no leaders.
+     * Returns the leader of the agent's group, and whether this agent may act as leader. Call this immediately before
+     * acting, and pass the term on as a fencing token.
+     *
+     * @throws MurmurException of kind {@code flat} if the swarm has no leaders
      */
     public GroupLeader leader() {
         return GroupLeader.of(requests.get("/v1/leader"));
     }
 
     /**
-     * Follows the leader: as it is now, and after each change of the leader, the term or whether this agent may act. While the
-     * agent does not answer, the watch says that no leader is known and this agent may not act.
+     * Watches the leader. Delivers the current state, then every change of leader, term or {@link GroupLeader#acts}.
+     * While the agent is unreachable, the watch reports that no leader is known and that this agent may not act.
      */
     public SwarmWatch<GroupLeader> watchLeader() {
-        return SwarmWatch.begin(requests, new LeaderStates(requests));
+        return SwarmWatch.open(requests, new LeaderStates(requests));
     }
 
-    /** Returns all agents that this one knows, itself included. */
+    /** Returns all members that the agent knows, including itself. */
     public List<SwarmMember> members() {
         List<SwarmMember> members = new ArrayList<>();
         for (JsonNode member : requests.get("/v1/members").path("members")) {
@@ -101,24 +99,24 @@ public final class MurmurClient {
     }
 
     /**
-     * Follows changes of members. The watch begins with {@link MemberChange.Reset}: read then the {@link #members}. From there on
-     * it tells each change once, also after a lost connection.
+     * Watches the members. The first event is {@link MemberChange.Reset}; call {@link #members} when you receive it.
+     * After that, each change is delivered once, even across reconnects.
      */
     public SwarmWatch<MemberChange> watchMembers() {
-        return SwarmWatch.begin(requests, new MemberChanges(requests));
+        return SwarmWatch.open(requests, new MemberChanges(requests));
     }
 
-    /** Returns how the agent is. */
+    /** Returns the agent's health. */
     public AgentHealth health() {
         return AgentHealth.of(requests.report("/v1/health/ready"));
     }
 
     /**
-     * Waits until the agent is ready, for applications that may start before it.
+     * Blocks until the agent is ready. Use it in applications that may start before their agent.
      *
-     * @throws MurmurException if it is not ready in time
+     * @throws MurmurException if the agent is not ready within the timeout
      */
-    public AgentHealth awaitReady(Duration patience) {
-        return new Readiness(this, patience).await();
+    public AgentHealth awaitReady(Duration timeout) {
+        return new Readiness(this, timeout).await();
     }
 }

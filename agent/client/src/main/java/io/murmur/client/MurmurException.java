@@ -3,8 +3,8 @@ package io.murmur.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that failed. Its message is a sentence for people, and its kind is for programs. Kinds of failures that an
- * application often handles have classes of their own.
+ * Thrown when a call fails. The message is human-readable, and {@link #kind} is for programs. The failures that
+ * applications most often handle have subclasses.
  */
 public class MurmurException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -21,22 +21,22 @@ public class MurmurException extends RuntimeException {
         this.status = status;
     }
 
-    /** Makes the failure of a call whose thread was interrupted. The thread stays marked as interrupted. */
+    /** Creates the exception for an interrupted call, and restores the thread's interrupt status. */
     static MurmurException interrupted(InterruptedException cause) {
         Thread.currentThread().interrupt();
-        return new MurmurException("interrupted", 0, "the thread was interrupted while it waited for the agent", cause);
+        return new MurmurException("interrupted", 0, "interrupted while waiting for the agent", cause);
     }
 
     /**
-     * Returns the kind of the problem, such as {@code full}, as the manual of the HTTP API lists them. It is {@code
-     * unreachable} if no agent answered, {@code interrupted} if the calling thread was interrupted, and {@code answer} if the
-     * answer is not one of an agent. Later releases may add kinds.
+     * Returns the kind of problem, such as {@code full}, as listed in the HTTP API reference. The client adds
+     * {@code unreachable} if the agent did not respond, {@code interrupted} if the calling thread was interrupted, and
+     * {@code answer} if the response did not come from an agent. Later releases may add kinds.
      */
     public final String kind() {
         return kind;
     }
 
-    /** Returns whether the same call may succeed a little later, because the agent is busy or does not answer now. */
+    /** Returns whether a retry may succeed, because the agent is busy or unavailable. */
     public boolean isTemporary() {
         return status == TOO_MANY_REQUESTS || status == UNAVAILABLE;
     }

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until an agent is ready. */
+/** Polls an agent until it is ready. */
 final class Readiness {
-    private static final long PAUSE_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
     private final MurmurClient client;
-    private final long endNanos;
-    private final String time;
+    private final long deadlineNanos;
+    private final String timeoutText;
 
-    Readiness(MurmurClient client, Duration patience) {
+    Readiness(MurmurClient client, Duration timeout) {
         this.client = client;
-        this.endNanos = System.nanoTime() + patience.toNanos();
-        this.time = patience.toMillis() + " ms";
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.timeoutText = timeout.toMillis() + " ms";
     }
 
     AgentHealth await() {
@@ -25,12 +25,12 @@ final class Readiness {
                 if (health.isReady()) {
                     return health;
                 }
-                if (isOver()) {
-                    String message = "the agent is " + health.lifecycle() + ", and was not ready within " + time;
+                if (timedOut()) {
+                    String message = "the agent is " + health.lifecycle() + ", and was not ready within " + timeoutText;
                     throw new MurmurException("not-ready", 0, message, null);
                 }
             } catch (AgentUnreachableException e) {
-                if (isOver()) {
+                if (timedOut()) {
                     throw e;
                 }
             }
@@ -38,13 +38,13 @@ final class Readiness {
         }
     }
 
-    private boolean isOver() {
-        return System.nanoTime() - endNanos > 0;
+    private boolean timedOut() {
+        return System.nanoTime() - deadlineNanos > 0;
     }
 
     private static void pause() {
         try {
-            var unused = new CountDownLatch(1).await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            var unused = new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             throw MurmurException.interrupted(e);
         }

@@ -1,10 +1,10 @@
 package io.murmur.client;
 
 /**
- * An event that the API sends.
+ * A server-sent event.
  *
- * @param name what kind of event it is
- * @param id to go on after it on another connection
- * @param data a document
+ * @param name the event type
+ * @param id the position to resume from after a reconnect
+ * @param data a JSON document
  */
 record ServerEvent(String name, String id, String data) {}

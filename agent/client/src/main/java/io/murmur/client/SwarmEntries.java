@@ -12,115 +12,112 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries that agents share: small values under keys that are text. {@link MurmurClient#entries} has those that the whole swarm
- * shares. The methods {@link #ofGroup}, {@link #ofAgent} and {@link #writtenBy} select others, and each selection has keys of its
- * own. A selection never changes, so it can be kept and shared.
+ * A view of the key-value entries that agents share. Keys are strings. {@link MurmurClient#entries} returns the
+ * swarm-wide entries; {@link #ofGroup}, {@link #ofAgent} and {@link #writtenBy} select separate key spaces. Views are
+ * immutable and thread-safe.
  *
- * <p>The last writer wins, unless a write has a condition. A condition is checked against what this agent holds: of several
- * writers at one agent one succeeds, of writers at different agents perhaps several.
+ * <p>The last writer wins, unless a write has a condition. Conditions are checked against this agent's copy only: of
+ * several competing writers at one agent only one succeeds, but writers at different agents may all succeed.
  */
 public final class SwarmEntries {
-    private static final int PAGE = 250;
+    private static final int PAGE_SIZE = 250;
 
-    /** Allows for a long value that another agent has to send first. */
-    private static final Duration FETCH_PATIENCE = Duration.ofSeconds(40);
+    /** Leaves the agent time to fetch a large value from a peer. */
+    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(40);
 
     private final AgentRequests requests;
     private final String scope;
     private final String writers;
-    /** How long values stay: the parameters {@code ttl} and {@code lifetime}. */
     private final Lifetime lifetime;
 
-    private final String spreading;
-    private final Duration patience;
+    private final String copiesParameters;
+    private final Duration timeout;
 
     private SwarmEntries(
             AgentRequests requests,
             String scope,
             String writers,
             Lifetime lifetime,
-            String spreading,
-            Duration patience) {
+            String copiesParameters,
+            Duration timeout) {
         this.lifetime = lifetime;
         this.requests = requests;
         this.scope = scope;
         this.writers = writers;
-        this.spreading = spreading;
-        this.patience = patience;
+        this.copiesParameters = copiesParameters;
+        this.timeout = timeout;
     }
 
     static SwarmEntries of(AgentRequests requests) {
-        return new SwarmEntries(requests, "swarm", "", Lifetime.UNLIMITED, "", AgentRequests.PATIENCE);
+        return new SwarmEntries(requests, "swarm", "", Lifetime.UNLIMITED, "", AgentRequests.TIMEOUT);
     }
 
-    // --- which ones ------------------------------------------------------------------------------------------------
 
-    /** Returns the entries that only the agents of this agent's group share. */
+    /** Returns the entries that are shared only within this agent's group. */
     public SwarmEntries ofGroup() {
-        return new SwarmEntries(requests, "group", writers, lifetime, spreading, patience);
+        return new SwarmEntries(requests, "group", writers, lifetime, copiesParameters, timeout);
     }
 
-    /** Returns the entries that this agent keeps for itself. */
+    /** Returns the entries that are local to this agent. */
     public SwarmEntries ofAgent() {
-        return new SwarmEntries(requests, "agent", writers, lifetime, spreading, patience);
+        return new SwarmEntries(requests, "agent", writers, lifetime, copiesParameters, timeout);
     }
 
     /**
-     * Returns the entries that only these agents may write. Everybody can read them.
+     * Returns the entries that only the given agents may write. Any agent can read them.
      *
      * @param names names, ids or identities of agents, or {@code self} for this one
      */
     public SwarmEntries writtenBy(String... names) {
-        return new SwarmEntries(requests, scope, String.join(",", names), lifetime, spreading, patience);
+        return new SwarmEntries(requests, scope, String.join(",", names), lifetime, copiesParameters, timeout);
     }
 
     /**
-     * Returns the same entries, whose writes wait for other agents. A write that too few agents are known to hold in time throws
-     * a {@link TooFewCopiesException}.
+     * Returns a view whose writes wait for replication. A write that is not confirmed in time throws a
+     * {@link TooFewCopiesException}.
      *
-     * @param copies how many agents must hold what is written, this one included, from 1 to 128
-     * @param within how long to wait for them, up to a minute
+     * @param copies the number of agents that must have the write, including this one, from 1 to 128
+     * @param within how long to wait for them, at most a minute
      */
     public SwarmEntries withCopies(int copies, Duration within) {
-        String wanted = "&copies=" + copies + "&within=" + within.toMillis() + "ms";
-        return new SwarmEntries(requests, scope, writers, lifetime, wanted, AgentRequests.PATIENCE.plus(within));
+        String parameters = "&copies=" + copies + "&within=" + within.toMillis() + "ms";
+        return new SwarmEntries(requests, scope, writers, lifetime, parameters, AgentRequests.TIMEOUT.plus(within));
     }
 
     /**
-     * Returns the same entries, whose values end by themselves a while after they were written. Write them again to keep them.
+     * Returns a view whose writes expire after a time to live. Write an entry again to renew it.
      *
-     * @param ttl from a second to ten years
+     * @param ttl from one second to ten years
      */
     public SwarmEntries endingAfter(Duration ttl) {
-        return with(new Lifetime(ttl.toMillis() + "ms", lifetime.asAgent()));
+        return with(new Lifetime(ttl.toMillis() + "ms", lifetime.boundToAgent()));
     }
 
-    /** Returns the same entries, whose values are there only while the agent that wrote them is a live member. */
+    /** Returns a view whose writes exist only while the agent that wrote them is a live member. */
     public SwarmEntries endingWithAgent() {
         return with(new Lifetime(lifetime.ttl(), true));
     }
 
     private SwarmEntries with(Lifetime next) {
-        return new SwarmEntries(requests, scope, writers, next, spreading, patience);
+        return new SwarmEntries(requests, scope, writers, next, copiesParameters, timeout);
     }
 
-    /** When values end. The time is empty if none is set. */
-    record Lifetime(String ttl, boolean asAgent) {
+    /** The {@code ttl} and {@code lifetime} parameters of a write. An empty {@code ttl} means none. */
+    record Lifetime(String ttl, boolean boundToAgent) {
         static final Lifetime UNLIMITED = new Lifetime("", false);
 
         private String parameters() {
-            return (ttl.isEmpty() ? "" : "&ttl=" + ttl) + (asAgent ? "&lifetime=owner" : "");
+            return (ttl.isEmpty() ? "" : "&ttl=" + ttl) + (boundToAgent ? "&lifetime=owner" : "");
         }
     }
 
-    // --- reading ---------------------------------------------------------------------------------------------------
 
-    /** Reads an entry with its value, however long that is. The result is empty if there is no entry. */
+    /** Reads an entry with its value, including a large one. Returns empty if the entry does not exist. */
     public Optional<SwarmEntry> get(String key) {
         try {
             return Optional.of(read(key));
         } catch (MurmurException e) {
-            if (isAbsence(key, e)) {
+            if (isMissing(key, e)) {
                 return Optional.empty();
             }
             throw e;
@@ -137,29 +134,31 @@ public final class SwarmEntries {
                     .header("Accept", "application/octet-stream")
                     .header("If-Match", tag(document.path("version").asText()));
             try {
-                return SwarmEntry.of(key, document, requests.bytes(request, FETCH_PATIENCE));
+                return SwarmEntry.of(key, document, requests.bytes(request, FETCH_TIMEOUT));
             } catch (VersionConflictException e) {
-                // it was written between the two requests, so both start anew
+                // overwritten between the two requests: retry both
             }
         }
     }
 
-    /** Returns whether a refusal means that there is no entry. Throws if the agent does not know one of the writers. */
-    private boolean isAbsence(String key, MurmurException refusal) {
-        if (!refusal.kind().equals("not-found")) {
+    /**
+     * Returns whether an error means that the entry does not exist. Throws if the cause is an unknown writer instead.
+     */
+    private boolean isMissing(String key, MurmurException error) {
+        if (!error.kind().equals("not-found")) {
             return false;
         }
         if (!writers.isEmpty()) {
-            requests.get(selection("/v1/entries") + "&limit=1&prefix=" + AgentRequests.escaped(key));
+            requests.get(selection("/v1/entries") + "&limit=1&prefix=" + AgentRequests.urlEncode(key));
         }
         return true;
     }
 
     /**
-     * Lists entries in the order of their keys. Long values are not in the list. The stream asks the agent for one page after
-     * another while it is read, so entries that are written meanwhile may be in it or not.
+     * Lists entries in key order, without large values. The stream fetches pages lazily, so it may or may not include
+     * concurrent writes.
      *
-     * @param prefix how the keys begin. All keys begin with an empty one
+     * @param prefix the key prefix; empty for all keys
      */
     public Stream<SwarmEntry> list(String prefix) {
         return Stream.iterate(
@@ -173,7 +172,7 @@ public final class SwarmEntries {
     private record Page(List<SwarmEntry> entries, @Nullable String next) {}
 
     private Page page(String prefix, String after) {
-        JsonNode document = requests.get(selection("/v1/entries") + "&limit=" + PAGE + begins(prefix) + after);
+        JsonNode document = requests.get(selection("/v1/entries") + "&limit=" + PAGE_SIZE + prefixParameter(prefix) + after);
         List<SwarmEntry> entries = new ArrayList<>();
         for (JsonNode entry : document.path("entries")) {
             String key = SwarmEntry.key(entry, !writers.isEmpty());
@@ -185,98 +184,98 @@ public final class SwarmEntries {
     }
 
     /**
-     * Follows changes of entries. The watch begins with {@link EntryChange.Reset}: read then what you need. From there on it
-     * tells each change once, also after a lost connection. A change may tell again what you have just read.
+     * Watches entries. The first event is {@link EntryChange.Reset}; load the entries that you need when you receive
+     * it. After that, each change is delivered once, even across reconnects. A change may repeat what you have just
+     * loaded.
      *
-     * @param prefix how the keys begin. All keys begin with an empty one
+     * @param prefix the key prefix; empty for all keys
      */
     public SwarmWatch<EntryChange> watch(String prefix) {
-        String path = selection("/v1/watch") + begins(prefix);
-        return SwarmWatch.begin(requests, new EntryChanges(requests, path, !writers.isEmpty()));
+        String path = selection("/v1/watch") + prefixParameter(prefix);
+        return SwarmWatch.open(requests, new EntryChanges(requests, path, !writers.isEmpty()));
     }
 
-    // --- writing ---------------------------------------------------------------------------------------------------
 
-    /** Writes a value. Returns the entry, whose version can be a condition of the next write. */
+    /** Writes a value. Returns the entry, whose version can be the condition of a later write. */
     public SwarmEntry put(String key, byte[] value) {
         return put(key, value, "", "");
     }
 
-    /** Writes a text. */
+    /** Writes a string as UTF-8. */
     public SwarmEntry put(String key, String value) {
         return put(key, value.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Writes a value if there is no entry.
+     * Writes a value if the entry does not exist.
      *
-     * @throws VersionConflictException if there is one
+     * @throws VersionConflictException if it exists
      */
     public SwarmEntry putIfAbsent(String key, byte[] value) {
         return put(key, value, "If-None-Match", "*");
     }
 
     /**
-     * Writes a text if there is no entry.
+     * Writes a string if the entry does not exist.
      *
-     * @throws VersionConflictException if there is one
+     * @throws VersionConflictException if it exists
      */
     public SwarmEntry putIfAbsent(String key, String value) {
         return putIfAbsent(key, value.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Writes a value if nobody has written the entry since it had this version.
+     * Writes a value if the entry still has the given version.
      *
-     * @throws VersionConflictException if somebody has
+     * @throws VersionConflictException if it has changed
      */
     public SwarmEntry putIfVersion(String key, String version, byte[] value) {
         return put(key, value, "If-Match", tag(version));
     }
 
     /**
-     * Writes a text if nobody has written the entry since it had this version.
+     * Writes a string if the entry still has the given version.
      *
-     * @throws VersionConflictException if somebody has
+     * @throws VersionConflictException if it has changed
      */
     public SwarmEntry putIfVersion(String key, String version, String value) {
         return putIfVersion(key, version, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Deletes an entry. Returns false if there was none. */
+    /** Deletes an entry. Returns false if it did not exist. */
     public boolean delete(String key) {
         return delete(key, "", "");
     }
 
     /**
-     * Deletes an entry if nobody has written it since it had this version. Returns false if there was none.
+     * Deletes an entry if it still has the given version. Returns false if it did not exist.
      *
-     * @throws VersionConflictException if somebody has
+     * @throws VersionConflictException if it has another version
      */
     public boolean deleteIfVersion(String key, String version) {
         return delete(key, "If-Match", tag(version));
     }
 
     /**
-     * Deletes all entries whose keys begin with a prefix. Entries that are written meanwhile may stay.
+     * Deletes all entries with a key prefix. Entries that are written concurrently may survive.
      *
-     * @param prefix not empty
-     * @return how many there were
+     * @param prefix the key prefix, which must not be empty
+     * @return the number of deleted entries
      */
     public int deleteAll(String prefix) {
         int deleted = 0;
         boolean more = true;
-        while (more) { // one request deletes a few thousand
+        while (more) { // each request deletes a few thousand at most
             HttpRequest.Builder request =
-                    requests.request(selection("/v1/entries") + begins(prefix)).DELETE();
-            JsonNode answer = requests.document(request, patience);
-            deleted += answer.path("deleted").asInt();
-            more = answer.path("more").asBoolean();
+                    requests.request(selection("/v1/entries") + prefixParameter(prefix)).DELETE();
+            JsonNode response = requests.document(request, timeout);
+            deleted += response.path("deleted").asInt();
+            more = response.path("more").asBoolean();
         }
         return deleted;
     }
 
-    /** Begins several changes that are made together. */
+    /** Creates a batch of changes to apply together. */
     public EntryBatch batch() {
         return new EntryBatch(requests, scope, writers, lifetime);
     }
@@ -284,15 +283,15 @@ public final class SwarmEntries {
     private SwarmEntry put(String key, byte[] value, String condition, String tag) {
         HttpRequest.Builder request =
                 write(path(key) + lifetime.parameters(), condition, tag).PUT(BodyPublishers.ofByteArray(value));
-        return SwarmEntry.of(key, requests.document(request, patience), value);
+        return SwarmEntry.of(key, requests.document(request, timeout), value);
     }
 
     private boolean delete(String key, String condition, String tag) {
         try {
-            requests.document(write(path(key), condition, tag).DELETE(), patience);
+            requests.document(write(path(key), condition, tag).DELETE(), timeout);
             return true;
         } catch (MurmurException e) {
-            if (isAbsence(key, e)) {
+            if (isMissing(key, e)) {
                 return false;
             }
             throw e;
@@ -300,20 +299,20 @@ public final class SwarmEntries {
     }
 
     private HttpRequest.Builder write(String path, String condition, String tag) {
-        HttpRequest.Builder request = requests.request(path + spreading);
+        HttpRequest.Builder request = requests.request(path + copiesParameters);
         return condition.isEmpty() ? request : request.header(condition, tag);
     }
 
     private String path(String key) {
-        return selection("/v1/entries/" + AgentRequests.escaped(key));
+        return selection("/v1/entries/" + AgentRequests.urlEncode(key));
     }
 
     private String selection(String path) {
-        return path + "?scope=" + scope + (writers.isEmpty() ? "" : "&writers=" + AgentRequests.escaped(writers));
+        return path + "?scope=" + scope + (writers.isEmpty() ? "" : "&writers=" + AgentRequests.urlEncode(writers));
     }
 
-    private static String begins(String prefix) {
-        return prefix.isEmpty() ? "" : "&prefix=" + AgentRequests.escaped(prefix);
+    private static String prefixParameter(String prefix) {
+        return prefix.isEmpty() ? "" : "&prefix=" + AgentRequests.urlEncode(prefix);
     }
 
     private static String tag(String version) {

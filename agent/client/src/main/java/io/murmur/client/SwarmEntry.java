@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** An entry, as an agent held it at some moment. */
+/** An immutable snapshot of an entry. */
 public final class SwarmEntry {
     private final String key;
     private final byte @Nullable [] value;
@@ -25,9 +25,9 @@ public final class SwarmEntry {
     }
 
     /**
-     * Reads an entry from the API's document.
+     * Parses an entry document.
      *
-     * @param value null for that of the document, which has no long ones
+     * @param value the value, or null to use the one in the document, which omits large values
      */
     static SwarmEntry of(String key, JsonNode document, byte @Nullable [] value) {
         return new SwarmEntry(
@@ -39,10 +39,10 @@ public final class SwarmEntry {
     }
 
     /**
-     * Reads the key in a document.
+     * Extracts the key from an entry document.
      *
-     * @param owned whether keys with writers are meant, or those that anybody may write
-     * @return null if it is a key of the other kind, or no text
+     * @param owned true for keys with restricted writers, false for keys that any agent may write
+     * @return null if the key is of the other kind or is not UTF-8
      */
     static @Nullable String key(JsonNode document, boolean owned) {
         return document.has("writers") == owned
@@ -50,14 +50,14 @@ public final class SwarmEntry {
                 : null;
     }
 
-    /** Reads bytes, which a document has as text or, if they are none, in Base64. */
+    /** Reads a field that is sent as a string if it is UTF-8, and as Base64 otherwise. */
     private static byte @Nullable [] bytes(JsonNode document, String field) {
         try {
             return document.has(field)
                     ? document.path(field).asText().getBytes(StandardCharsets.UTF_8)
                     : document.path(field + "Base64").binaryValue();
         } catch (IOException e) {
-            throw new UncheckedIOException("no Base64", e);
+            throw new UncheckedIOException("invalid Base64", e);
         }
     }
 
@@ -66,50 +66,50 @@ public final class SwarmEntry {
         return key;
     }
 
-    /** Returns the version, which a write on a condition names. */
+    /** Returns the version, for use in conditional writes. */
     public String version() {
         return version;
     }
 
-    /** Returns when the entry was written, by the clock of the agent that wrote it. */
+    /** Returns the time of the write, by the writing agent's clock. */
     public Instant written() {
         return written;
     }
 
-    /** Returns the id of the agent that wrote it. */
+    /** Returns the id of the agent that wrote the entry. */
     public String owner() {
         return owner;
     }
 
     /**
-     * Returns whether the value is here. Lists and watches leave out long values, those above the agents' setting {@code
-     * limits.value}. {@link SwarmEntries#get} has them.
+     * Returns whether the value is included. Lists and watches omit values larger than the agent's {@code limits.value}
+     * setting; read those with {@link SwarmEntries#get}.
      */
     public boolean hasValue() {
         return value != null;
     }
 
     /**
-     * Returns the value as text.
+     * Returns the value decoded as UTF-8.
      *
-     * @throws IllegalStateException if the value is not here
+     * @throws IllegalStateException if the value is not included
      */
     public String text() {
-        return new String(present(), StandardCharsets.UTF_8);
+        return new String(requireValue(), StandardCharsets.UTF_8);
     }
 
     /**
-     * Returns the value.
+     * Returns a copy of the value.
      *
-     * @throws IllegalStateException if the value is not here
+     * @throws IllegalStateException if the value is not included
      */
     public byte[] bytes() {
-        return present().clone();
+        return requireValue().clone();
     }
 
-    private byte[] present() {
+    private byte[] requireValue() {
         if (value == null) {
-            throw new IllegalStateException("the value of " + key + " is long, and only get(key) reads it");
+            throw new IllegalStateException("the value of " + key + " is too large for lists and watches; read it with get(key)");
         }
         return value;
     }
@@ -128,7 +128,7 @@ public final class SwarmEntry {
         return key.hashCode() ^ version.hashCode();
     }
 
-    /** For logs. It leaves out the value, which may be secret or long. */
+    /** Returns the key and version, but not the value, which may be secret or large. */
     @Override
     public String toString() {
         return key + " at version " + version;

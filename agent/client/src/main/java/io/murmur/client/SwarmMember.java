@@ -3,15 +3,15 @@ package io.murmur.client;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * An agent of the swarm, as the agent that was asked knows it.
+ * A member of the swarm, as seen by the client's agent.
  *
  * @param id 16 hexadecimal digits
- * @param name chosen by its operator. Two agents may have the same one
- * @param zone where it is, such as {@code eu-west/1a}. Empty if it does not say
- * @param address for the datagrams of other agents
+ * @param name the name chosen by its operator, which need not be unique
+ * @param zone its location, such as {@code eu-west/1a}; empty if not configured
+ * @param address its gossip address
  * @param status {@code alive}, {@code suspect}, {@code dead} or {@code left}
- * @param incarnation grows when the agent restarts or refutes a suspicion
- * @param isSelf whether it is the agent that was asked
+ * @param incarnation increases when the member restarts or refutes a suspicion
+ * @param isSelf whether this is the client's agent
  */
 public record SwarmMember(
         String id, String name, String zone, String address, String status, long incarnation, boolean isSelf) {
@@ -26,7 +26,7 @@ public record SwarmMember(
                 document.path("self").asBoolean());
     }
 
-    /** Returns whether the agent counts as alive. That includes one that is only suspected to be dead. */
+    /** Returns whether the status is {@code alive} or {@code suspect}. */
     public boolean isLive() {
         return status.equals("alive") || status.equals("suspect");
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows what happens in the swarm. A loop gets each event, and waits for the next one:
+ * A stream of changes from the agent. Iterating blocks until the next event:
  *
  * <pre>{@code
  * try (SwarmWatch<GroupLeader> watch = murmur.watchLeader()) {
@@ -19,34 +19,34 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>If the connection to the agent is lost, the watch connects again and goes on where it was, for as long as that takes. The
- * loop ends when another thread closes the watch. It throws a {@link MurmurException} if its thread is interrupted, or if the
- * agent refuses to go on. A second loop goes on after the first.
+ * <p>If the connection is lost, the watch reconnects indefinitely and resumes where it left off. The loop ends when another thread
+ * closes the watch. It throws a {@link MurmurException} if its thread is interrupted or the agent permanently rejects a reconnect.
+ * A second loop continues where the first one stopped.
  *
- * <p>One thread reads a watch at a time. Any thread may close it.
+ * <p>Only one thread may iterate at a time. Any thread may close the watch.
  *
- * @param <T> the events
+ * @param <T> the type of the events
  */
 public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
-    private static final long PAUSE_MILLIS_MIN = 50;
-    private static final long PAUSE_MILLIS_MAX = 2_000;
+    private static final long BACKOFF_MILLIS_MIN = 50;
+    private static final long BACKOFF_MILLIS_MAX = 2_000;
 
     private final AgentRequests requests;
-    private final Followed<T> followed;
+    private final WatchDecoder<T> decoder;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable EventReader events;
     private String lastId = "";
-    private long pauseMillis = PAUSE_MILLIS_MIN;
+    private long backoffMillis = BACKOFF_MILLIS_MIN;
     private @Nullable T next;
 
-    private SwarmWatch(AgentRequests requests, Followed<T> followed) {
+    private SwarmWatch(AgentRequests requests, WatchDecoder<T> decoder) {
         this.requests = requests;
-        this.followed = followed;
+        this.decoder = decoder;
     }
 
-    /** Connects to the agent. Throws if it does not answer or refuses. */
-    static <T> SwarmWatch<T> begin(AgentRequests requests, Followed<T> followed) {
-        SwarmWatch<T> watch = new SwarmWatch<>(requests, followed);
+    /** Connects to the agent. Throws if it is unreachable or rejects the request. */
+    static <T> SwarmWatch<T> open(AgentRequests requests, WatchDecoder<T> decoder) {
+        SwarmWatch<T> watch = new SwarmWatch<>(requests, decoder);
         watch.connect();
         return watch;
     }
@@ -74,7 +74,7 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
         };
     }
 
-    /** Waits for what the application is to know next. Returns null when the watch is closed. */
+    /** Blocks until the next application event. Returns null once the watch is closed. */
     private @Nullable T await() {
         while (!isClosed()) {
             EventReader open = events;
@@ -83,21 +83,21 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
                 continue;
             }
             ServerEvent event = read(open);
-            T told = event == null ? followed.lose() : followed.tell(event);
-            if (told != null && !isClosed()) {
-                return told;
+            T decoded = event == null ? decoder.onDisconnect() : decoder.decode(event);
+            if (decoded != null && !isClosed()) {
+                return decoded;
             }
         }
         return null;
     }
 
-    /** Returns the next event. Returns null if the connection is lost. */
+    /** Returns the next event, or null if the connection is lost. */
     private @Nullable ServerEvent read(EventReader open) {
         try {
             ServerEvent event = open.next();
             if (event != null) {
                 lastId = idAfter(event);
-                pauseMillis = PAUSE_MILLIS_MIN;
+                backoffMillis = BACKOFF_MILLIS_MIN;
                 return event;
             }
         } catch (IOException e) {
@@ -105,15 +105,15 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
                 events = null;
                 throw MurmurException.interrupted(new InterruptedException());
             }
-            // lost, as at the end of the answer
+            // same as the end of the stream
         }
         events = null;
         return null;
     }
 
     /**
-     * Returns the id to go on after. An agent that does not know the last id says {@code ready} with a new one, and then {@code
-     * reset}. If the connection ends between the two, the new id would hide that changes were missed.
+     * Returns the id to resume from. An agent that does not know the last id sends {@code ready} with a new one, then
+     * {@code reset}. If the connection dropped between the two, resuming from the new id would hide the missed changes.
      */
     private String idAfter(ServerEvent event) {
         return event.name().equals("ready") && !lastId.isEmpty() ? lastId : event.id();
@@ -121,8 +121,8 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
 
     private void reconnect() {
         try {
-            if (!closed.await(pauseMillis, TimeUnit.MILLISECONDS)) {
-                pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+            if (!closed.await(backoffMillis, TimeUnit.MILLISECONDS)) {
+                backoffMillis = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
                 connect();
             }
         } catch (InterruptedException e) {
@@ -135,13 +135,13 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
     }
 
     private void connect() {
-        HttpRequest.Builder request = requests.request(followed.path());
+        HttpRequest.Builder request = requests.request(decoder.path());
         if (!lastId.isEmpty()) {
             request.header("Last-Event-ID", lastId);
         }
         events = new EventReader(requests.stream(request));
         if (isClosed()) {
-            disconnect(); // it was closed meanwhile, when there was no connection to close
+            disconnect(); // close() ran while there was no connection to close
         }
     }
 
@@ -149,7 +149,7 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
         return closed.getCount() == 0;
     }
 
-    /** Ends the watch, and the loop that reads it. */
+    /** Closes the watch, which ends any loop over it. */
     @Override
     public void close() {
         closed.countDown();
@@ -162,7 +162,7 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
             try {
                 open.close();
             } catch (IOException e) {
-                // it is of no use any more
+                // the connection is being discarded anyway
             }
         }
     }

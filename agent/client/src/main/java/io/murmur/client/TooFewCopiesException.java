@@ -1,13 +1,13 @@
 package io.murmur.client;
 
 /**
- * Fewer agents than asked for are known to hold what was written. The write stays, and goes on to the other agents. It does no
- * harm to write again.
+ * Thrown when a write was not confirmed by enough agents in time. The write is not rolled back and continues to spread.
+ * It is safe to retry.
  */
 public final class TooFewCopiesException extends MurmurException {
     private static final long serialVersionUID = 1;
 
-    /** The kind of the problem in the API's answer. */
+    /** The problem kind in the API's response. */
     static final String KIND = "copies";
 
     private final int copies;
@@ -17,7 +17,7 @@ public final class TooFewCopiesException extends MurmurException {
         this.copies = copies;
     }
 
-    /** Returns how many agents are known to hold the entry, this agent included. */
+    /** Returns the number of agents that are known to have the entry, including this one. */
     public int copies() {
         return copies;
     }

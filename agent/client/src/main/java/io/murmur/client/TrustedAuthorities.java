@@ -13,12 +13,12 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Reads the authorities whose certificates an agent may have. */
+/** Builds an SSL context that trusts the CA certificates in a PEM file. */
 final class TrustedAuthorities {
     private TrustedAuthorities() {}
 
     static SSLContext in(Path file) {
-        try (InputStream pem = new ByteArrayInputStream(withoutMarks(Files.readAllBytes(file)))) {
+        try (InputStream pem = new ByteArrayInputStream(stripByteOrderMarks(Files.readAllBytes(file)))) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
@@ -33,12 +33,14 @@ final class TrustedAuthorities {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("cannot trust the authorities in " + file + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("cannot load CA certificates from " + file + ": " + e.getMessage(), e);
         }
     }
 
-    /** Removes the byte order mark that Windows tools put before a certificate in PEM. The JDK would skip that certificate. */
-    private static byte[] withoutMarks(byte[] content) {
+    /**
+     * Strips the byte order mark that Windows tools put before a PEM certificate. The JDK would skip that certificate.
+     */
+    private static byte[] stripByteOrderMarks(byte[] content) {
         return new String(content, StandardCharsets.ISO_8859_1)
                 .replaceAll("(?md)^\u00EF\u00BB\u00BF(?=-----BEGIN)", "")
                 .getBytes(StandardCharsets.ISO_8859_1);

@@ -1,13 +1,13 @@
 package io.murmur.client;
 
 /**
- * The entry is not as the write required it, because somebody else wrote it meanwhile. Nothing was changed. Read the entry
- * again, and decide anew.
+ * Thrown when the condition of a write fails, usually because of a concurrent write. Nothing was changed. Read the
+ * entry again before you retry.
  */
 public final class VersionConflictException extends MurmurException {
     private static final long serialVersionUID = 1;
 
-    /** The kind of the problem in the API's answer. */
+    /** The problem kind in the API's response. */
     static final String KIND = "precondition";
 
     VersionConflictException(int status, String message) {

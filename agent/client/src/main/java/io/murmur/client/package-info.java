@@ -1,13 +1,13 @@
 /**
- * A client for applications that run beside an agent of Murmur. Begin with {@link io.murmur.client.MurmurClient}:
+ * The Java client for the HTTP API of an agent. Start with {@link io.murmur.client.MurmurClient}:
  *
  * <pre>{@code
  * MurmurClient murmur = MurmurClient.create();
  * murmur.entries().put("greeting", "hello");
  * }</pre>
  *
- * <p>All calls block, and are cheap on virtual threads. A call that fails throws a {@link io.murmur.client.MurmurException}.
- * Nothing returns or takes null unless it says so.
+ * <p>All calls block, and are cheap on virtual threads. A failed call throws a {@link io.murmur.client.MurmurException}. Parameters
+ * and results are never null unless documented otherwise.
  */
 @NullMarked
 package io.murmur.client;

@@ -7,13 +7,13 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Stands between a client and its agent, on loopback, and can cut their connections. */
+/** A loopback TCP proxy between a client and its agent that can cut their connections. */
 final class ConnectionRelay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final int agent;
 
-    /** @param agent the port of its API */
+    /** @param agent the agent's API port */
     ConnectionRelay(int agent) throws IOException {
         this.agent = agent;
         Thread.ofVirtual().start(this::accept);
@@ -39,25 +39,25 @@ final class ConnectionRelay implements AutoCloseable {
         try (client;
                 Socket api = new Socket(InetAddress.getLoopbackAddress(), agent)) {
             open.add(api);
-            Thread.ofVirtual().start(() -> carry(client, api));
-            carry(api, client);
+            Thread.ofVirtual().start(() -> forward(client, api));
+            forward(api, client);
         } catch (IOException e) {
-            // nobody listens there now
+            // the agent is down
         }
     }
 
-    private void carry(Socket from, Socket to) {
+    private void forward(Socket from, Socket to) {
         try (from;
                 to) {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException e) {
-            // cut
+            // the connection was cut
         }
         open.remove(from);
         open.remove(to);
     }
 
-    /** Ends all connections, wherever they are. New ones are accepted. */
+    /** Closes all open connections. New ones are still accepted. */
     void cut() throws IOException {
         for (Socket socket : open) {
             socket.close();

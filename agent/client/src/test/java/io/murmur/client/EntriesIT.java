@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/** Reads and writes entries at real agents. */
+/** Reads and writes entries on real agents. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EntriesIT {
@@ -38,7 +38,7 @@ class EntriesIT {
     }
 
     @Test
-    void whatIsWrittenIsReadUntilItIsDeleted() {
+    void anEntryIsReadableUntilItIsDeleted() {
         SwarmEntry written = entries.put("greeting", "hello");
         SwarmEntry read = entries.get("greeting").orElseThrow();
         assertEquals(written, read);
@@ -56,7 +56,7 @@ class EntriesIT {
     }
 
     @Test
-    void aValueMayEndByItself() {
+    void anEntryExpiresAfterItsTtl() {
         SwarmEntries sessions = entries.endingAfter(Duration.ofSeconds(1));
         try (SwarmWatch<EntryChange> watch = entries.watch("session")) {
             Iterator<EntryChange> changes = watch.iterator();
@@ -71,7 +71,7 @@ class EntriesIT {
     }
 
     @Test
-    void severalChangesAreMadeTogether() {
+    void aBatchIsAppliedEntirelyOrNotAtAll() {
         List<String> versions =
                 entries.batch().put("batch/a", "1").putIfAbsent("batch/b", "2").write();
         assertEquals(versions.getFirst(), entries.get("batch/a").orElseThrow().version());
@@ -87,7 +87,7 @@ class EntriesIT {
     }
 
     @Test
-    void keysAndValuesMayBeAnyTextAndValuesAnyBytes() {
+    void arbitraryKeysAndBinaryValuesRoundTrip() {
         for (String key :
                 List.of("a/b", "a b+c", "100%", "?x=1&y#z", "größe ✓ \uD83D\uDE00", "..", "*", "line\nline")) {
             entries.put(key, key);
@@ -102,7 +102,7 @@ class EntriesIT {
     }
 
     @Test
-    void aLongValueIsReadWholeByItsKeyOnly() {
+    void aLargeValueIsReturnedByGetButNotByList() {
         byte[] value = new byte[300_000];
         new Random(1).nextBytes(value);
         entries.put("long", value);
@@ -113,16 +113,16 @@ class EntriesIT {
     }
 
     @Test
-    void anEmptyValueIsAValueAndOneThatIsTooLongIsRefused() {
+    void anEmptyValueIsAcceptedAndAnOversizedOneRejected() {
         entries.put("empty", "");
         assertEquals("", entries.get("empty").orElseThrow().text());
-        MurmurException refused = assertThrows(MurmurException.class, () -> entries.put("empty", new byte[3 << 20]));
-        assertEquals("body-size", refused.kind());
+        MurmurException error = assertThrows(MurmurException.class, () -> entries.put("empty", new byte[3 << 20]));
+        assertEquals("body-size", error.kind());
         assertEquals("", entries.get("empty").orElseThrow().text());
     }
 
     @Test
-    void aWriteOnAConditionLosesAgainstANewerVersion() {
+    void aConditionalWriteFailsOnAStaleVersion() {
         SwarmEntry first = entries.putIfAbsent("cas", "one");
         assertThrows(VersionConflictException.class, () -> entries.putIfAbsent("cas", "two"));
         SwarmEntry second = entries.putIfVersion("cas", first.version(), "two");
@@ -146,7 +146,7 @@ class EntriesIT {
     }
 
     @Test
-    void scopesAndWritersHaveKeysOfTheirOwn() {
+    void scopesAndWritersAreSeparateKeySpaces() {
         SwarmEntries own = entries.writtenBy("self");
         entries.put("mood", "anybody's");
         entries.ofGroup().put("mood", "the group's");
@@ -164,25 +164,25 @@ class EntriesIT {
         while (elsewhere.get("mood").isEmpty()) {
             Thread.onSpinWait();
         }
-        MurmurException refused = assertThrows(MurmurException.class, () -> elsewhere.put("mood", "false"));
-        assertEquals("key-owner", refused.kind());
+        MurmurException error = assertThrows(MurmurException.class, () -> elsewhere.put("mood", "false"));
+        assertEquals("key-owner", error.kind());
         assertEquals(Optional.empty(), elsewhere.get("nothing"));
         assertFalse(elsewhere.delete("nothing"));
     }
 
     @Test
-    void aWriterThatNobodyKnowsIsNotTakenForAMissingEntry() {
+    void anUnknownWriterIsNotMistakenForAMissingEntry() {
         SwarmEntries misspelt = entries.writtenBy("agent-zero");
-        for (MurmurException refused : List.of(
+        for (MurmurException error : List.of(
                 assertThrows(MurmurException.class, () -> misspelt.get("mood")),
                 assertThrows(MurmurException.class, () -> misspelt.delete("mood")))) {
-            assertEquals("not-found", refused.kind());
-            assertTrue(String.valueOf(refused.getMessage()).contains("agent-zero"), refused.getMessage());
+            assertEquals("not-found", error.kind());
+            assertTrue(String.valueOf(error.getMessage()).contains("agent-zero"), error.getMessage());
         }
     }
 
     @Test
-    void aWriteWaitsForCopiesAndSaysHowManyThereAreIfTheyAreTooFew() {
+    void aWriteWaitsForCopiesAndReportsAShortfall() {
         entries.withCopies(2, Duration.ofSeconds(20)).put("kept", "one");
         TooFewCopiesException few = assertThrows(
                 TooFewCopiesException.class,

@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Follows the leader of real agents. */
+/** Watches the leader of a real group. */
 @Timeout(120)
 class LeaderIT {
     private static final int AGENTS = 3;
 
     @Test
-    void aWatchTellsTheNextTermWhenTheLeaderEnds() throws Exception {
+    void aWatchReportsTheNextTermAfterTheLeaderStops() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.withLeader(AGENTS)) {
             int leading = acting(swarm);
             GroupLeader before = swarm.client(leading).leader();
@@ -31,8 +31,8 @@ class LeaderIT {
                 assertFalse(known.acts());
                 assertTrue(own.iterator().next().acts());
 
-                swarm.end(leading);
-                relay.cut(); // as the end of the agent's process does
+                swarm.stop(leading);
+                relay.cut(); // as a process exit would
                 GroupLeader lost = next(own, leader -> leader.leader() == null);
                 assertFalse(lost.acts(), "without its agent, an application may not act");
                 GroupLeader after = next(other, leader -> leader.leader() != null && leader.term() > known.term());
@@ -43,7 +43,7 @@ class LeaderIT {
     }
 
     @Test
-    void aFlatSwarmHasNoLeaderToFollow() throws Exception {
+    void aFlatSwarmHasNoLeader() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1)) {
             MurmurClient client = swarm.client(0);
             assertEquals(
@@ -55,8 +55,8 @@ class LeaderIT {
     }
 
     /**
-     * Waits until an agent may act and all follow it, and returns its index. A leader admits the members one by one. If it ended
-     * while it had admitted only one, that one would have no majority.
+     * Waits until one agent holds the lease and all know a leader, and returns its index. A leader admits members one
+     * at a time. If it stopped after admitting only one, that member would have no quorum.
      */
     private static int acting(LocalSwarm swarm) {
         while (true) {

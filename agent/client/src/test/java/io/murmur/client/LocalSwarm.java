@@ -16,7 +16,7 @@ final class LocalSwarm implements AutoCloseable {
     private final Keyring keyring = Keyring.of("client", List.of(Keyring.generate(new SecureRandom())));
     private final String topology;
     private final List<Sidecar> agents = new ArrayList<>();
-    private final List<Sidecar> ended = new ArrayList<>();
+    private final List<Sidecar> stopped = new ArrayList<>();
 
     private LocalSwarm(String topology) {
         this.topology = topology;
@@ -46,9 +46,9 @@ final class LocalSwarm implements AutoCloseable {
     }
 
     /**
-     * Starts one more.
+     * Starts another agent.
      *
-     * @param port of its API; 0 for any
+     * @param port its API port; 0 for any free port
      */
     void add(int port) throws Exception {
         String seed = agents.isEmpty()
@@ -62,10 +62,10 @@ final class LocalSwarm implements AutoCloseable {
         agents.add(Sidecar.start(ConfigReader.read("test", configuration, Map.of()), keyring, "test", List.of()));
     }
 
-    /** Ends an agent without a word to the others. */
-    void end(int agent) {
+    /** Stops an agent without notifying the others. */
+    void stop(int agent) {
         agents.get(agent).close();
-        ended.add(agents.get(agent));
+        stopped.add(agents.get(agent));
     }
 
     /** Returns the port of an agent's API. */
@@ -80,6 +80,6 @@ final class LocalSwarm implements AutoCloseable {
 
     @Override
     public void close() {
-        agents.stream().filter(agent -> !ended.contains(agent)).forEach(Sidecar::close);
+        agents.stream().filter(agent -> !stopped.contains(agent)).forEach(Sidecar::close);
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds the sample application with the client as it is published, and runs it beside real agents:
+ * Builds the sample application with the client as it is published, and runs it against real agents:
  *
  * <pre>
  * mvn -Pdist,campaign verify -pl agent/client -am -Dit.test=SampleIT -Dtest=None
@@ -42,10 +42,10 @@ class SampleIT {
 
     private final List<Process> applications = new ArrayList<>();
     private final List<Path> links = new ArrayList<>();
-    private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @AfterEach
     void stop() throws IOException {
@@ -56,7 +56,7 @@ class SampleIT {
     }
 
     @Test
-    void theSampleActsOnlyBesideTheLeader() throws Exception {
+    void onlyTheLeadersInstanceOfTheSampleActs() throws Exception {
         Path published = TARGET.resolve("flattened-pom.xml");
         assumeTrue(Files.exists(published), "skipped: the profile dist has not made " + published);
         Path sample = build(repository(published));
@@ -68,26 +68,29 @@ class SampleIT {
             swarm.client(0).entries().put("sample/shift", "night");
             Matcher night = acting("night");
             assertEquals(day.group(1), night.group(1));
-            swarm.end(Integer.parseInt(night.group(1)));
+            swarm.stop(Integer.parseInt(night.group(1)));
             Matcher later = acting("night");
             assertTrue(Integer.parseInt(later.group(2)) > Integer.parseInt(night.group(2)), later.group());
         }
     }
 
-    /** Waits until an application says that it acts on a shift. */
+    /** Waits until an instance prints that it acts on the given shift. */
     private Matcher acting(String shift) throws InterruptedException {
         while (true) {
-            Matcher line = ACTING.matcher(said.take());
+            Matcher line = ACTING.matcher(output.take());
             if (line.matches() && line.group(3).equals(shift)) {
                 return line;
             }
         }
     }
 
-    /** Makes a local repository with the client, and with all that the machine's own one has but Murmur. */
+    /**
+     * Creates a Maven repository with the published client, plus links to everything in the local repository except
+     * Murmur.
+     */
     private Path repository(Path pom) throws IOException {
         Path own = Path.of(System.getProperty("user.home"), ".m2", "repository");
-        Path repository = folder.resolve("repository");
+        Path repository = directory.resolve("repository");
         Path murmur = Path.of("io", "murmur");
         link(own, repository, murmur.getName(0).toString());
         link(own.resolve("io"), repository.resolve("io"), murmur.getName(1).toString());
@@ -114,7 +117,7 @@ class SampleIT {
     }
 
     private Path build(Path repository) throws IOException, InterruptedException {
-        Path sample = copy(Path.of("src", "sample"), folder.resolve("sample"));
+        Path sample = copy(Path.of("src", "sample"), directory.resolve("sample"));
         ProcessBuilder maven = new ProcessBuilder("mvn", "-B", "-ntp", "package", "-Dmaven.repo.local=" + repository)
                 .directory(sample.toFile())
                 .redirectErrorStream(true);
@@ -146,7 +149,7 @@ class SampleIT {
         return to;
     }
 
-    /** Starts the application beside an agent, whose number comes before each line that it prints. */
+    /** Starts the application against an agent. Its output lines are prefixed with the agent's index. */
     private void run(Path target, int agent, int port) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes =
@@ -157,9 +160,9 @@ class SampleIT {
         applications.add(process);
         Thread.ofVirtual().start(() -> {
             try (BufferedReader lines = process.inputReader()) {
-                lines.lines().forEach(line -> said.add(agent + " " + line));
+                lines.lines().forEach(line -> output.add(agent + " " + line));
             } catch (IOException e) {
-                said.add(agent + " ended: " + e);
+                output.add(agent + " ended: " + e);
             }
         });
     }

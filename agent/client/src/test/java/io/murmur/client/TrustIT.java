@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Asks an API by HTTPS whose certificate no authority of the JDK has signed. A server of this test is the API. */
+/** HTTPS against a stub API whose certificate the JDK does not trust. */
 @Timeout(120)
 class TrustIT {
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -34,7 +34,7 @@ class TrustIT {
     private final HttpsServer server;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     TrustIT() throws Exception {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -43,7 +43,7 @@ class TrustIT {
     @BeforeEach
     void start() throws Exception {
         KeyStore keys = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(mint())) {
+        try (InputStream in = Files.newInputStream(generateKeyStore())) {
             keys.load(in, PASSWORD);
         }
         KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -53,21 +53,21 @@ class TrustIT {
         String certificate = Base64.getMimeEncoder()
                 .encodeToString(keys.getCertificate("api").getEncoded());
         Files.writeString(
-                folder.resolve("api.pem"),
+                directory.resolve("api.pem"),
                 "-----BEGIN CERTIFICATE-----\n" + certificate + "\n-----END CERTIFICATE-----\n");
         server.setHttpsConfigurator(new HttpsConfigurator(context));
         server.createContext("/", exchange -> {
-            byte[] answer = "{\"ready\":true}".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            byte[] body = "{\"ready\":true}".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
             exchange.close();
         });
         server.start();
     }
 
-    /** Makes a key and a certificate for loopback by the JDK's own tool. */
-    private Path mint() throws Exception {
-        Path store = folder.resolve("api.p12");
+    /** Generates a key and a loopback certificate with keytool. */
+    private Path generateKeyStore() throws Exception {
+        Path store = directory.resolve("api.p12");
         String tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         String options =
                 "-genkeypair -alias api -keyalg EC -dname CN=api -ext san=ip:127.0.0.1 -storetype PKCS12 -storepass";
@@ -86,20 +86,20 @@ class TrustIT {
     @Test
     void onlyTheAuthoritiesInTheFileAreTrusted() throws Exception {
         String address = "https://127.0.0.1:" + server.getAddress().getPort();
-        Path authorities = folder.resolve("api.pem");
-        Duration patience = Duration.ofMinutes(1); // the first handshake may be slow
+        Path authorities = directory.resolve("api.pem");
+        Duration timeout = Duration.ofMinutes(1); // the first handshake may be slow
         MurmurClient client = MurmurClient.at(address).withAuthorities(authorities);
-        assertTrue(client.awaitReady(patience).isReady());
+        assertTrue(client.awaitReady(timeout).isReady());
         MurmurClient configured = MurmurClient.of(
                 Map.of("MURMUR_API", address, "MURMUR_CA", authorities.toString(), "MURMUR_TOKEN", "t"));
-        assertTrue(configured.awaitReady(patience).isReady());
-        Path marked = Files.writeString(folder.resolve("marked.pem"), "\uFEFF" + Files.readString(authorities));
-        assertTrue(client.withAuthorities(marked).awaitReady(patience).isReady());
-        MurmurException stranger = assertThrows(AgentUnreachableException.class, MurmurClient.at(address)::health);
-        assertTrue(String.valueOf(stranger.getMessage()).startsWith("no safe connection"), stranger.getMessage());
+        assertTrue(configured.awaitReady(timeout).isReady());
+        Path marked = Files.writeString(directory.resolve("marked.pem"), "\uFEFF" + Files.readString(authorities));
+        assertTrue(client.withAuthorities(marked).awaitReady(timeout).isReady());
+        MurmurException untrusted = assertThrows(AgentUnreachableException.class, MurmurClient.at(address)::health);
+        assertTrue(String.valueOf(untrusted.getMessage()).startsWith("TLS connection"), untrusted.getMessage());
 
-        Path empty = Files.createFile(folder.resolve("empty.pem"));
+        Path empty = Files.createFile(directory.resolve("empty.pem"));
         assertThrows(IllegalArgumentException.class, () -> configured.withAuthorities(empty));
-        assertThrows(IllegalArgumentException.class, () -> configured.withAuthorities(folder.resolve("missing.pem")));
+        assertThrows(IllegalArgumentException.class, () -> configured.withAuthorities(directory.resolve("missing.pem")));
     }
 }

@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Watches real agents over connections that break. */
+/** Watches real agents over unreliable connections. */
 @Timeout(120)
 class WatchIT {
     private static final int CHANGES = 1_000;
 
     @Test
-    void aWatchThatIsCutAgainAndAgainTellsEachChangeOnce() throws Exception {
+    void aWatchDeliversEachChangeOnceAcrossReconnects() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
                 ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
                 SwarmWatch<EntryChange> watch = relay.client().entries().watch("n/");
@@ -32,17 +32,17 @@ class WatchIT {
             List<String> values =
                     IntStream.range(0, CHANGES).mapToObj(Integer::toString).toList();
             Future<?> written = writer.submit(() -> values.forEach(value -> entries.put("n/" + value, value)));
-            List<String> told = new ArrayList<>();
-            while (told.size() < CHANGES) {
+            List<String> received = new ArrayList<>();
+            while (received.size() < CHANGES) {
                 switch (changes.next()) {
-                    case EntryChange.Put(SwarmEntry entry) -> told.add(entry.text());
+                    case EntryChange.Put(SwarmEntry entry) -> received.add(entry.text());
                     case EntryChange other -> throw new AssertionError(other);
                 }
-                if (told.size() % 100 == 50) {
+                if (received.size() % 100 == 50) {
                     relay.cut();
                 }
             }
-            assertEquals(values, told);
+            assertEquals(values, received);
             written.get();
             entries.delete("n/7");
             assertTrue(changes.next() instanceof EntryChange.Delete(String key, String _) && key.equals("n/7"));
@@ -50,16 +50,16 @@ class WatchIT {
     }
 
     @Test
-    void anAgentThatStartsAnewHasItsApplicationReadAnew() throws Exception {
+    void anAgentRestartResetsTheWatch() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
                 ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
                 SwarmWatch<EntryChange> watch = relay.client().entries().watch("")) {
             Iterator<EntryChange> changes = watch.iterator();
             assertEquals(new EntryChange.Reset(), changes.next());
             int port = swarm.port(0);
-            swarm.end(0);
+            swarm.stop(0);
             swarm.add(port);
-            relay.cut(); // as the end of the agent's process does
+            relay.cut(); // as a process exit would
             assertEquals(new EntryChange.Reset(), changes.next());
             swarm.client(1).entries().put("after", "x");
             assertTrue(changes.next() instanceof EntryChange.Put(SwarmEntry entry)
@@ -68,7 +68,7 @@ class WatchIT {
     }
 
     @Test
-    void newMembersAreTold() throws Exception {
+    void aMemberWatchReportsJoins() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
                 SwarmWatch<MemberChange> watch = swarm.client(0).watchMembers()) {
             Iterator<MemberChange> changes = watch.iterator();

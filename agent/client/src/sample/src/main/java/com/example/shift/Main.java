@@ -11,8 +11,8 @@ import io.murmur.client.VersionConflictException;
 import java.time.Duration;
 
 /**
- * Runs beside each agent. All know the present shift, a setting that anybody can change. Only the one beside the leader acts on
- * it.
+ * Runs next to each agent. Every instance watches the current shift, a shared setting, but only the leader's instance
+ * acts on it.
  */
 public final class Main {
     private static final String SHIFT = "sample/shift";
@@ -22,31 +22,31 @@ public final class Main {
 
     private Main() {}
 
-    /** Runs until the process is ended. */
+    /** Runs until the process is stopped. */
     public static void main(String[] args) {
         Main main = new Main();
         main.murmur.awaitReady(Duration.ofMinutes(1));
-        main.begin();
-        Thread.startVirtualThread(main::followLeader);
-        main.followShift();
+        main.initialise();
+        Thread.startVirtualThread(main::watchLeader);
+        main.watchShift();
     }
 
-    /** Gives the setting its first value, unless another one was quicker. */
-    private void begin() {
+    /** Sets the initial value, unless another instance already has. */
+    private void initialise() {
         try {
             settings.putIfAbsent(SHIFT, "day");
         } catch (VersionConflictException e) {
-            System.out.println("the shift is set already");
+            System.out.println("the shift is already set");
         }
     }
 
-    private void followShift() {
+    private void watchShift() {
         try (SwarmWatch<EntryChange> watch = settings.watch(SHIFT)) {
             watch.forEach(change -> act());
         }
     }
 
-    private void followLeader() {
+    private void watchLeader() {
         try (SwarmWatch<GroupLeader> watch = murmur.watchLeader()) {
             for (GroupLeader leader : watch) {
                 if (leader.acts()) {
@@ -56,18 +56,21 @@ public final class Main {
         }
     }
 
-    /** Asks right before it acts whether it may. The term would go along with whatever is written elsewhere. */
+    /**
+     * Checks leadership immediately before acting. A write to an external system would carry the term as a fencing
+     * token.
+     */
     private synchronized void act() {
         try {
             GroupLeader leader = murmur.leader();
             String shift = settings.get(SHIFT).map(SwarmEntry::text).orElse("none");
             System.out.println(
-                    leader.acts() ? "term " + leader.term() + ": " + shift + " begins" : "not mine: " + shift);
+                    leader.acts() ? "term " + leader.term() + ": " + shift + " begins" : "not the leader: " + shift);
         } catch (MurmurException e) {
             if (!e.isTemporary()) {
                 throw e;
             }
-            System.out.println("the watches will tell when it goes on: " + e.getMessage());
+            System.out.println("agent unavailable, waiting for the next change: " + e.getMessage());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A sample application beside an agent of Murmur. */
+/** A sample application that uses the Murmur client. */
 @NullMarked
 package com.example.shift;
 

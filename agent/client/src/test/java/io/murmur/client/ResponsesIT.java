@@ -19,9 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the client makes of answers that today's agents do not give. A server of this test gives them. */
+/** Responses that current agents never send, served by a stub server. */
 @Timeout(120)
-class AnswersIT {
+class ResponsesIT {
     private final HttpServer server = server();
     private final List<String> tokens = new ArrayList<>();
 
@@ -40,7 +40,7 @@ class AnswersIT {
         server.stop(0);
     }
 
-    private MurmurClient answering(int status, String type, String body) {
+    private MurmurClient respondingWith(int status, String type, String body) {
         server.createContext("/", exchange -> {
             tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
             exchange.getResponseHeaders().set("Content-Type", type);
@@ -54,7 +54,7 @@ class AnswersIT {
 
     @Test
     void fieldsAndEventsOfLaterReleasesAreIgnored() {
-        MurmurClient client = answering(200, "text/event-stream", """
+        MurmurClient client = respondingWith(200, "text/event-stream", """
                 event: ready
                 id: a-1
                 data: {"since":1}
@@ -80,15 +80,15 @@ class AnswersIT {
     }
 
     @Test
-    void aResetIsNotMissedIfTheConnectionEndsRightBeforeIt() {
+    void aResetIsNotMissedIfTheConnectionDropsJustBeforeIt() {
         List<String> ids = new ArrayList<>();
         server.createContext("/", exchange -> {
             ids.add(String.valueOf(exchange.getRequestHeaders().getFirst("Last-Event-ID")));
-            String answer = "event: ready\nid: run-" + ids.size() + "\ndata: {}\n\n"
+            String stream = "event: ready\nid: run-" + ids.size() + "\ndata: {}\n\n"
                     + (ids.size() < 3 ? "" : "event: reset\nid: run-3\ndata: {}\n\n");
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-            exchange.sendResponseHeaders(200, answer.length());
-            exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(200, stream.length());
+            exchange.getResponseBody().write(stream.getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
         MurmurClient client = MurmurClient.at("127.0.0.1:" + server.getAddress().getPort());
@@ -103,7 +103,7 @@ class AnswersIT {
     @Test
     void aTokenIsSentWithEachRequest() {
         MurmurClient client =
-                answering(200, "application/json", "{\"members\":[]}").withToken("secret");
+                respondingWith(200, "application/json", "{\"members\":[]}").withToken("secret");
         assertEquals(List.of(), client.members());
         client.watchMembers().close();
         assertEquals(List.of("Bearer secret", "Bearer secret"), tokens);
@@ -111,45 +111,45 @@ class AnswersIT {
     }
 
     @Test
-    void aProblemOfALaterReleaseHasItsKindAndSentence() {
-        MurmurClient client = answering(
+    void anUnknownProblemKeepsItsKindAndMessage() {
+        MurmurClient client = respondingWith(
                 503,
                 "application/problem+json",
                 "{\"type\":\"urn:murmur:problem:tired\",\"title\":\"The agent rests\",\"detail\":\"come back later\"}");
-        for (MurmurException refused : List.of(
+        for (MurmurException error : List.of(
                 assertThrows(MurmurException.class, client::health),
                 assertThrows(MurmurException.class, client::watchMembers),
                 assertThrows(MurmurException.class, () -> client.entries().get("k")))) {
-            assertEquals("tired", refused.kind());
-            assertEquals("The agent rests: come back later", refused.getMessage());
-            assertTrue(refused.isTemporary());
+            assertEquals("tired", error.kind());
+            assertEquals("The agent rests: come back later", error.getMessage());
+            assertTrue(error.isTemporary());
         }
     }
 
     @Test
-    void anotherServerIsNotTakenForAnAgent() {
-        MurmurClient client = answering(404, "text/html", "<h1>Nothing here</h1>");
-        MurmurException strange =
+    void anotherServerIsNotMistakenForAnAgent() {
+        MurmurClient client = respondingWith(404, "text/html", "<h1>Nothing here</h1>");
+        MurmurException error =
                 assertThrows(MurmurException.class, () -> client.entries().get("k"));
-        assertEquals("answer", strange.kind());
-        assertFalse(strange.isTemporary());
+        assertEquals("answer", error.kind());
+        assertFalse(error.isTemporary());
     }
 
     @Test
-    void anAgentThatIsNotThereIsSaidToBeUnreachable() throws IOException {
+    void aClosedPortIsReportedAsUnreachable() throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
         MurmurClient client = MurmurClient.at("127.0.0.1:" + port);
-        AgentUnreachableException nobody = assertThrows(AgentUnreachableException.class, client::members);
-        assertTrue(String.valueOf(nobody.getMessage()).contains("nothing was sent"), nobody.getMessage());
+        AgentUnreachableException error = assertThrows(AgentUnreachableException.class, client::members);
+        assertTrue(String.valueOf(error.getMessage()).contains("nothing was sent"), error.getMessage());
         assertThrows(AgentUnreachableException.class, client::watchMembers);
         assertThrows(AgentUnreachableException.class, () -> client.awaitReady(Duration.ofMillis(300)));
     }
 
     @Test
-    void anAddressThatIsNoneIsRefusedAtOnce() {
+    void anInvalidAddressIsRejectedImmediately() {
         for (String address : List.of("", "http://", "ftp://127.0.0.1:1", "unix:/run/api.sock", "a b")) {
             assertThrows(IllegalArgumentException.class, () -> MurmurClient.at(address), address);
         }
