@@ -16,53 +16,53 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The network between real agents on loopback. Datagrams take as long as in a simulation, and as many of them are lost. Other
- * agents know each agent by an address of the relay.
+ * A UDP proxy between real agents on loopback that applies the simulator's latency and loss. Each agent advertises an
+ * address of the relay.
  */
 final class DelayingRelay implements AutoCloseable {
     private static final int DATAGRAM_BYTES_MAX = 2_048;
 
-    private final Map<SocketAddress, Line> lines = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService road = Executors.newSingleThreadScheduledExecutor();
+    private final Map<SocketAddress, Link> links = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final Latency latency;
     private final double loss;
 
-    /** The connection of one agent. The others send to {@code outside}. */
-    private record Line(InetSocketAddress agent, DatagramChannel outside) {}
+    /** One agent's link. Its peers send to {@code outside}. */
+    private record Link(InetSocketAddress agent, DatagramChannel outside) {}
 
     DelayingRelay(Latency latency, double loss) {
         this.latency = latency;
         this.loss = loss;
     }
 
-    /** Connects an agent that will be bound to a port, and returns the port under which others find it. */
+    /** Registers an agent's bind port, and returns the port that it should advertise. */
     int connect(int port) {
         try {
             DatagramChannel outside =
                     DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            Line line = new Line(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), outside);
-            lines.put(line.agent, line);
-            Thread.ofVirtual().name("relay-" + port).start(() -> carry(line));
+            Link link = new Link(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), outside);
+            links.put(link.agent, link);
+            Thread.ofVirtual().name("relay-" + port).start(() -> forward(link));
             return ((InetSocketAddress) outside.getLocalAddress()).getPort();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private void carry(Line to) {
+    private void forward(Link to) {
         ByteBuffer datagram = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
         while (to.outside.isOpen()) {
             try {
                 datagram.clear();
                 SocketAddress source = to.outside.receive(datagram);
-                Line from = source == null ? null : lines.get(source);
+                Link from = source == null ? null : links.get(source);
                 if (from != null && ThreadLocalRandom.current().nextDouble() >= loss) {
                     ByteBuffer copy = ByteBuffer.allocate(datagram.flip().remaining())
                             .put(datagram)
                             .flip();
                     long delay =
                             latency.quantileNanos(ThreadLocalRandom.current().nextDouble());
-                    var _ = road.schedule(() -> from.outside.send(copy, to.agent), delay, TimeUnit.NANOSECONDS);
+                    var _ = scheduler.schedule(() -> from.outside.send(copy, to.agent), delay, TimeUnit.NANOSECONDS);
                 }
             } catch (IOException closed) {
                 return;
@@ -72,9 +72,9 @@ final class DelayingRelay implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        road.shutdownNow();
-        for (Line line : lines.values()) {
-            line.outside.close();
+        scheduler.shutdownNow();
+        for (Link link : links.values()) {
+            link.outside.close();
         }
     }
 }

@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
-/** Notes which agents have told an awaited event, and when, and counts what all of them send. */
-final class Sightings {
-    /** What IP and UDP add to a datagram. */
+/** Records when each agent first reports an awaited event, and counts the traffic of all agents. */
+final class EventTimes {
+    /** The size of the IP and UDP headers. */
     private static final int HEADERS_BYTES = 28;
 
-    private final Map<Integer, Long> told = new HashMap<>();
+    private final Map<Integer, Long> firstSeen = new HashMap<>();
     private final LongAdder datagrams = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private volatile Predicate<Event> wanted = event -> false;
 
-    /** Makes the observer of an agent. */
+    /** Returns the observer for an agent. */
     Observer of(int agent) {
         return new Observer() {
             @Override
             public void event(Event event) {
                 if (wanted.test(event)) {
-                    note(agent, System.nanoTime());
+                    record(agent, System.nanoTime());
                 }
             }
 
@@ -35,25 +35,25 @@ final class Sightings {
         };
     }
 
-    private synchronized void note(int agent, long nowNanos) {
-        told.putIfAbsent(agent, nowNanos);
+    private synchronized void record(int agent, long nowNanos) {
+        firstSeen.putIfAbsent(agent, nowNanos);
     }
 
     synchronized void await(Predicate<Event> next) {
         wanted = next;
-        told.clear();
+        firstSeen.clear();
     }
 
     synchronized int count() {
-        return told.size();
+        return firstSeen.size();
     }
 
     synchronized long firstNanos() {
-        return told.values().stream().mapToLong(nanos -> nanos).min().orElseThrow();
+        return firstSeen.values().stream().mapToLong(nanos -> nanos).min().orElseThrow();
     }
 
     synchronized long lastNanos() {
-        return told.values().stream().mapToLong(nanos -> nanos).max().orElseThrow();
+        return firstSeen.values().stream().mapToLong(nanos -> nanos).max().orElseThrow();
     }
 
     long datagrams() {

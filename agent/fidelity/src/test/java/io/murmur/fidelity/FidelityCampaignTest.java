@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The medians of real agents must be near those of simulated ones. All agents share the cores of one machine, which must have
- * nothing else to do.
+ * Checks that the medians of real agents are close to those of simulated ones. All agents share one machine, which must
+ * otherwise be idle.
  */
 @Tag("campaign")
 class FidelityCampaignTest {
@@ -32,7 +32,7 @@ class FidelityCampaignTest {
     private static final int SEEDS = Integer.getInteger("fidelity.seeds", 10);
     private static final double LOSS = 0.02;
     private static final long MEDIAN_NANOS = 10_000_000;
-    /** A thread may be late by this share of the time that is compared. */
+    /** The tolerated scheduling delay, as a fraction of the measured time. */
     private static final double LATE_SHARE_MAX = 0.02;
 
     private static final int SLOW_MOTION = 10;
@@ -41,7 +41,7 @@ class FidelityCampaignTest {
             membership: {probeInterval: 10s, probeTimeout: 1500ms}
             """;
 
-    /** Deployed agents have compiled their code long ago. */
+    /** Warms up the JIT compiler, as a long-running agent would have. */
     @BeforeAll
     static void warmUp() throws IOException, InterruptedException {
         try (RealSwarm swarm = new RealSwarm(Config.DEFAULT, 20, new Latency.LogNormal(100_000, 400_000), 0)) {
@@ -52,42 +52,45 @@ class FidelityCampaignTest {
     }
 
     /**
-     * A write makes all agents busy at the same moment, and here they share the cores of one machine. So all timers and
-     * latencies are ten times as long, for real and simulated agents alike.
+     * A write makes all agents busy at once, and here they share one machine's cores. All timers and latencies are
+     * therefore stretched tenfold, for real and simulated agents alike.
      */
     @Test
     void aWriteSpreadsAsPredicted() throws Exception {
         Config slow = ConfigReader.read("slow motion", SLOW_SETTINGS, Map.of());
-        hold("slow motion", slow, SLOW_MOTION, new ForecastPlan(60, 0, 30, 0, 0), ForecastResult::updateMillis);
+        compare("slow motion", slow, SLOW_MOTION, new ForecastPlan(60, 0, 30, 0, 0), ForecastResult::updateMillis);
     }
 
     @Test
-    void aDeathIsKnownAsPredicted() throws Exception {
-        hold("flat", Config.DEFAULT, 1, new ForecastPlan(25, 20, 15, 20, 0), ForecastResult::deathMillis);
+    void aFailureIsDetectedAsPredicted() throws Exception {
+        compare("flat", Config.DEFAULT, 1, new ForecastPlan(25, 20, 15, 20, 0), ForecastResult::deathMillis);
     }
 
     @Test
-    void anotherLeaderActsAsPredicted() throws Exception {
+    void failoverTakesAsLongAsPredicted() throws Exception {
         Config tree = Config.DEFAULT.with(new Config.Swarm("fidelity", Config.Topology.HIERARCHICAL));
-        hold("a group", tree, 1, new ForecastPlan(25, 20, 0, 0, 20), ForecastResult::leaderMillis);
+        compare("a group", tree, 1, new ForecastPlan(25, 20, 0, 0, 20), ForecastResult::leaderMillis);
     }
 
-    /** Prints all figures of both swarms. One of the times must agree, and so must the traffic if it is counted. */
-    private void hold(
-            String name, Config config, int slowness, ForecastPlan whole, Function<ForecastResult, List<Double>> time)
+    /**
+     * Prints the results of both swarms. Asserts that the given time agrees, and the traffic too if the plan measures
+     * it.
+     */
+    private void compare(
+            String name, Config config, int slowdown, ForecastPlan fullPlan, Function<ForecastResult, List<Double>> time)
             throws IOException, InterruptedException {
-        ForecastPlan programme = whole.fitting(AGENTS);
-        Latency latency = new Latency.LogNormal(slowness * MEDIAN_NANOS, 4L * slowness * MEDIAN_NANOS);
+        ForecastPlan plan = fullPlan.fitting(AGENTS);
+        Latency latency = new Latency.LogNormal(slowdown * MEDIAN_NANOS, 4L * slowdown * MEDIAN_NANOS);
         ForecastResult real;
         double late;
         try (RealSwarm swarm = new RealSwarm(config, AGENTS, latency, LOSS);
-                Lateness lateness = new Lateness()) {
-            real = swarm.play(programme);
-            late = lateness.p99();
+                SchedulingDelay delay = new SchedulingDelay()) {
+            real = swarm.play(plan);
+            late = delay.p99();
         }
-        SwarmSpec prospect = new SwarmSpec(AGENTS, 1, AgentSettings.of(config), latency, latency, LOSS, 0);
+        SwarmSpec spec = new SwarmSpec(AGENTS, 1, AgentSettings.of(config), latency, latency, LOSS, 0);
         ForecastResult simulated = ForecastResult.of(IntStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> Forecaster.of(prospect, programme, seed, 1))
+                .mapToObj(seed -> Forecaster.of(spec, plan, seed, 1))
                 .toList());
         print(name + ": a write is on all, ms", real, simulated, ForecastResult::updateMillis);
         print(name + ": a death is known, ms", real, simulated, ForecastResult::deathMillis);
@@ -96,9 +99,9 @@ class FidelityCampaignTest {
         print(name + ": bytes/s of an agent", real, simulated, ForecastResult::bytesPerSecond);
         assumeTrue(
                 late < LATE_SHARE_MAX * ForecastResult.median(time.apply(real)),
-                () -> "the machine is busy: one look in a hundred came " + late + " ms late");
+                () -> "the machine is busy: p99 scheduling delay " + late + " ms");
         assertEquals(0, difference(real, simulated, time), TOLERANCE, "time");
-        if (programme.idleSeconds() > 0) {
+        if (plan.idleSeconds() > 0) {
             assertEquals(0, difference(real, simulated, ForecastResult::datagramsPerSecond), TOLERANCE, "datagrams");
             assertEquals(0, difference(real, simulated, ForecastResult::bytesPerSecond), TOLERANCE, "bytes");
         }

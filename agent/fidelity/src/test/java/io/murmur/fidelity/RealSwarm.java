@@ -31,18 +31,18 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** Real agents in this process, each with a socket of its own, to which the programme of a simulation is done. */
+/** Runs a {@link ForecastPlan} on real agents in this process, each with its own socket. */
 final class RealSwarm implements AutoCloseable {
     private static final long SECOND = 1_000_000_000L;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final long STEP_NANOS = 1_000_000;
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
     private static final int VALUE_BYTES = 56;
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
 
-    private final Random dice = new Random(5);
-    private final Sightings sightings = new Sightings();
+    private final Random random = new Random(5);
+    private final EventTimes events = new EventTimes();
     private final List<Node> nodes = new ArrayList<>();
     private final EventLoopGroup loops;
     private final DelayingRelay relay;
@@ -52,15 +52,15 @@ final class RealSwarm implements AutoCloseable {
         loops = EventLoops.of(config.transport().sockets(), Runtime.getRuntime().availableProcessors(), "agents");
         Keyring keyring = Keyring.of("fidelity", List.of(Keyring.generate(new SecureRandom())));
         List<Integer> ports = freePorts(size);
-        List<HostPort> places = ports.stream()
+        List<HostPort> addresses = ports.stream()
                 .map(port -> new HostPort("127.0.0.1", relay.connect(port)))
                 .toList();
-        List<HostPort> seeds = places.subList(0, config.hierarchical() ? 1 : Math.min(3, size));
+        List<HostPort> seeds = addresses.subList(0, config.hierarchical() ? 1 : Math.min(3, size));
         for (int i = 0; i < size; i++) {
             Config.Agent agent = new Config.Agent(
                     "agent-" + i,
                     new HostPort("127.0.0.1", ports.get(i)),
-                    places.get(i).toString(),
+                    addresses.get(i).toString(),
                     seeds,
                     config.agent().leave());
             nodes.add(Node.start(
@@ -68,13 +68,13 @@ final class RealSwarm implements AutoCloseable {
                     keyring,
                     new EphemeralStore(1 << 20),
                     loops.next(),
-                    List.of(sightings.of(i)),
+                    List.of(events.of(i)),
                     new Troubles()));
         }
         expect(() -> nodes.stream().allMatch(node -> node.view().roster().live() == size));
     }
 
-    /** Returns free ports below those that the system gives away by itself, so that nobody takes them meanwhile. */
+    /** Returns free ports below the ephemeral range, so that the system does not assign them in the meantime. */
     private static List<Integer> freePorts(int count) {
         return IntStream.range(FIRST_PORT, LAST_PORT)
                 .filter(RealSwarm::isFree)
@@ -91,25 +91,25 @@ final class RealSwarm implements AutoCloseable {
         }
     }
 
-    /** Plays a programme, and takes the times. */
-    ForecastResult play(ForecastPlan programme) {
-        pause(programme.restSeconds());
-        long datagrams = sightings.datagrams();
-        long bytes = sightings.bytes();
+    /** Runs the plan and returns the measurements. */
+    ForecastResult play(ForecastPlan plan) {
+        pause(plan.restSeconds());
+        long datagrams = events.datagrams();
+        long bytes = events.bytes();
         long start = System.nanoTime();
-        pause(programme.idleSeconds());
+        pause(plan.idleSeconds());
         double seconds = (System.nanoTime() - start) / (double) SECOND * nodes.size();
-        double sent = (sightings.datagrams() - datagrams) / seconds;
-        double length = (sightings.bytes() - bytes) / seconds;
+        double sent = (events.datagrams() - datagrams) / seconds;
+        double length = (events.bytes() - bytes) / seconds;
         return new ForecastResult(
-                repeat(programme.writes(), this::update),
-                repeat(programme.deaths(), this::death),
-                repeat(programme.successions(), this::succession),
+                repeat(plan.writes(), this::update),
+                repeat(plan.deaths(), this::death),
+                repeat(plan.successions(), this::failover),
                 List.of(sent),
                 List.of(length));
     }
 
-    /** Something that takes time, in nanoseconds. */
+    /** An operation that returns its duration in nanoseconds. */
     @FunctionalInterface
     private interface Measurement {
         long nanos();
@@ -118,41 +118,41 @@ final class RealSwarm implements AutoCloseable {
     private List<Double> repeat(int times, Measurement measurement) {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            pause(3 + 2 * dice.nextDouble());
+            pause(3 + 2 * random.nextDouble());
             millis.add(measurement.nanos() / NANOS_PER_MILLI);
         }
         return millis;
     }
 
-    /** Writes a key, and returns the nanoseconds until all agents hold it. */
+    /** Writes a key, and returns the nanoseconds until all agents have it. */
     long update() {
-        byte[] key = ("followed-" + dice.nextInt()).getBytes(StandardCharsets.UTF_8);
+        byte[] key = ("followed-" + random.nextInt()).getBytes(StandardCharsets.UTF_8);
         String name = new String(key, StandardCharsets.UTF_8);
-        sightings.await(event -> event instanceof Event.EntryApplied applied
+        events.await(event -> event instanceof Event.EntryApplied applied
                 && name.equals(new String(applied.entry().keyBytes(), StandardCharsets.UTF_8)));
         List<Node> running = running();
         long start = System.nanoTime();
-        running.get(dice.nextInt(running.size()))
+        running.get(random.nextInt(running.size()))
                 .put(key, new byte[VALUE_BYTES], Scope.SWARM)
                 .join();
-        expect(() -> sightings.count() == running.size() - 1);
-        return sightings.lastNanos() - start;
+        expect(() -> events.count() == running.size() - 1);
+        return events.lastNanos() - start;
     }
 
     private long death() {
         List<Node> running = running();
-        Node victim = running.get(dice.nextInt(running.size()));
+        Node victim = running.get(random.nextInt(running.size()));
         long id = victim.self().id();
-        sightings.await(event -> event instanceof Event.MemberChanged changed
+        events.await(event -> event instanceof Event.MemberChanged changed
                 && changed.member().id() == id
                 && changed.member().status() == Status.DEAD);
         long start = System.nanoTime();
         victim.kill();
-        expect(() -> sightings.count() == running.size() - 1);
-        return sightings.lastNanos() - start;
+        expect(() -> events.count() == running.size() - 1);
+        return events.lastNanos() - start;
     }
 
-    private long succession() {
+    private long failover() {
         Node leader = running().stream()
                 .filter(node -> {
                     Leadership leadership = node.view().leadership();
@@ -162,12 +162,12 @@ final class RealSwarm implements AutoCloseable {
                 })
                 .findFirst()
                 .orElseThrow();
-        sightings.await(event ->
+        events.await(event ->
                 event instanceof TreeEvent.Elected(int level, long _, ElectionEvent.LeaseBegan _) && level == 0);
         long start = System.nanoTime();
         leader.kill();
-        expect(() -> sightings.count() > 0);
-        return sightings.firstNanos() - start;
+        expect(() -> events.count() > 0);
+        return events.firstNanos() - start;
     }
 
     private List<Node> running() {
@@ -175,10 +175,10 @@ final class RealSwarm implements AutoCloseable {
     }
 
     private static void expect(BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE_SECONDS * SECOND;
+        long end = System.nanoTime() + TIMEOUT_SECONDS * SECOND;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                throw new IllegalStateException("not in time");
+                throw new IllegalStateException("timed out");
             }
             LockSupport.parkNanos(STEP_NANOS);
         }

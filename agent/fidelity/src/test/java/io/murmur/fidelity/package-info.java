@@ -1,4 +1,4 @@
-/** Compares real agents with what the simulator predicts for them. */
+/** Tests that compare real agents with the simulator's predictions. */
 @NullMarked
 package io.murmur.fidelity;
 

@@ -30,7 +30,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** The work of {@code murmur choose 5 --by load,latency --spread zone --where role=worker}, among made-up members in 100 zones. */
+/**
+ * Measures {@code murmur choose 5 --by load,latency --spread zone --where role=worker} on synthetic members in 100
+ * zones.
+ */
 final class Choosing {
     private static final int AGENTS_ASKED = 5;
     private static final int RUNS = 100;
@@ -41,7 +44,7 @@ final class Choosing {
     private final Catalogue catalogue = new Catalogue();
     private final Roster roster;
 
-    /** Makes what an agent knows that has learnt of the members in an order of its own. */
+    /** Builds the view of an agent that learned of the members in a random order. */
     private Choosing(int size, Random order) {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= size; i++) {
@@ -56,7 +59,7 @@ final class Choosing {
         roster = Roster.of(members);
     }
 
-    /** Each member is a worker in one of 100 racks, and tells its load. */
+    /** Each member is a worker in one of 100 racks, and publishes its load. */
     private static Stream<Entry> entries(long id) {
         AgentCondition condition = new AgentCondition(Math.floorMod(id, 19), Math.floorMod(id, 11));
         return Stream.of(
@@ -84,7 +87,7 @@ final class Choosing {
         Set<List<RankedAgent>> answers = new HashSet<>();
         for (int agent = 0; agent < AGENTS_ASKED; agent++) {
             Choosing known = new Choosing(size, new Random(agent));
-            System.gc(); // an agent has known its members for long, so they lie among old objects
+            System.gc(); // promotes the members to the old generation, as in a long-running agent
             Millis times = new Millis();
             for (int run = 0; run < RUNS; run++) {
                 long start = System.nanoTime();

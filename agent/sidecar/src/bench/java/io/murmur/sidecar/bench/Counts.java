@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What all agents of a swarm did together. */
+/** Counters summed over all agents of a swarm. */
 final class Counts implements Observer {
-    /** What the headers of IP and UDP add to a datagram. */
+    /** The size of the IP and UDP headers. */
     private static final int HEADERS_BYTES = 28;
 
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -22,7 +22,7 @@ final class Counts implements Observer {
     private final LongAdder repairs = new LongAdder();
     private final LongAdder throttled = new LongAdder();
     private final LongAdder suspicions = new LongAdder();
-    private final Set<Long> buried = ConcurrentHashMap.newKeySet();
+    private final Set<Long> declaredDead = ConcurrentHashMap.newKeySet();
 
     @Override
     public void sent(int length) {
@@ -39,7 +39,7 @@ final class Counts implements Observer {
             case Event.Throttled _ -> throttled.increment();
             case Event.MemberChanged changed -> {
                 if (changed.member().status() == Status.DEAD) {
-                    buried.add(changed.member().id());
+                    declaredDead.add(changed.member().id());
                 } else if (changed.member().status() == Status.SUSPECT) {
                     suspicions.increment();
                 }
@@ -60,16 +60,16 @@ final class Counts implements Observer {
         return suspicions.sum();
     }
 
-    /** Members that somebody counted as dead at some time. */
-    Set<Long> buried() {
-        return buried;
+    /** Returns the members that any agent has ever declared dead. */
+    Set<Long> declaredDead() {
+        return declaredDead;
     }
 
     long cpuNanos() {
         return system.getProcessCpuTime();
     }
 
-    /** Share of the machine that was busy of late, with whatever. */
+    /** Returns the machine's CPU utilisation since the previous call. */
     double load() {
         return system.getCpuLoad();
     }

@@ -15,12 +15,12 @@ import java.util.Random;
 import java.util.function.IntPredicate;
 
 /**
- * Registers services at some agents of a quiet swarm, then kills these agents. Measures how long it takes until all others find
- * each service, and until none does.
+ * Registers services in an idle swarm, then kills their agents. Measures how long each service takes to appear on all
+ * other agents, and to disappear.
  */
 final class Discovery {
     private static final int WARM_UP_RUNS = 40;
-    private static final Random DICE = new Random(13);
+    private static final Random RANDOM = new Random(13);
     private static final Search ANY = new Search(List.of(), false, false, 1);
 
     private final List<Catalogue> catalogues = new ArrayList<>();
@@ -41,11 +41,11 @@ final class Discovery {
                 register(swarm, services, agents - 1 - run % agents, "warm-" + run, new Millis());
             }
             for (int run = 0; run < runs; run++) {
-                Swarm.pause(3 * Swarm.SECOND + DICE.nextInt(1_500) * 1_000_000L);
+                Swarm.pause(3 * Swarm.SECOND + RANDOM.nextInt(1_500) * 1_000_000L);
                 register(swarm, services, run, "web-" + run, found);
             }
             for (int run = 0; run < runs; run++) {
-                Swarm.pause(3 * Swarm.SECOND + DICE.nextInt(1_000) * 1_000_000L);
+                Swarm.pause(3 * Swarm.SECOND + RANDOM.nextInt(1_000) * 1_000_000L);
                 String name = "web-" + run;
                 Node victim = swarm.nodes().get(run);
                 long start = System.nanoTime();
@@ -65,7 +65,7 @@ final class Discovery {
         await(swarm, start, times, i -> !services.get(i).find(name, ANY).isEmpty());
     }
 
-    /** Asks no agent again that has shown it, since the lookups take the cores from the agents. */
+    /** Polls each agent only until it passes, because the lookups compete with the agents for CPU. */
     private static void await(Swarm swarm, long start, Millis times, IntPredicate shown) {
         List<Node> nodes = swarm.nodes();
         int[] next = {0};

@@ -1,16 +1,14 @@
 package io.murmur.sidecar.bench;
 
-import io.murmur.config.ConfigReader;
 import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -21,33 +19,36 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** An agent and dnsmasq answer for the same names, in turns. dnsperf counts the answers, and dig checks what they say. */
+/**
+ * Compares an agent with dnsmasq on the same names, in alternating runs. dnsperf measures the throughput, and dig
+ * verifies the responses.
+ */
 final class DnsRace {
     private static final int TURNS = 5;
     private static final int TURN_SECONDS = 3;
     private static final int CHECKS = 2_000;
 
-    private final Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "dns");
+    private final Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "dns");
 
     /** The addresses of each service. */
-    private final Map<String, Set<String>> wanted = new TreeMap<>();
+    private final Map<String, Set<String>> expected = new TreeMap<>();
 
-    /** @param places of each service; there are as many services as an agent has room for */
-    DnsRace(int places) throws IOException {
-        for (int i = 0; i < ServiceConfig.SERVICES_MAX / places * places; i++) {
-            wanted.computeIfAbsent("web-" + i / places, _ -> new TreeSet<>()).add("127.0.1." + (i + 1));
+    /** @param instances the instances per service; as many services are registered as fit into one agent */
+    DnsRace(int instances) throws IOException {
+        for (int i = 0; i < ServiceConfig.SERVICES_MAX / instances * instances; i++) {
+            expected.computeIfAbsent("web-" + i / instances, _ -> new TreeSet<>()).add("127.0.1." + (i + 1));
         }
     }
 
     void measure() throws Exception {
         List<String> questions =
-                wanted.keySet().stream().map(name -> name + ".service.murmur A").toList();
+                expected.keySet().stream().map(name -> name + ".service.murmur A").toList();
         Files.write(
-                folder.resolve("questions"), Collections.nCopies(CHECKS / wanted.size(), String.join("\n", questions)));
+                directory.resolve("questions"), Collections.nCopies(CHECKS / expected.size(), String.join("\n", questions)));
         int theirs = Ports.free(1).getFirst();
-        try (Sidecar agent = agent();
+        try (TestSwarm swarm = new TestSwarm();
                 Program _ = dnsmasq(theirs)) {
-            int ours = Objects.requireNonNull(agent.dns()).bound().getPort();
+            int ours = Objects.requireNonNull(agent(swarm).dns()).bound().getPort();
             try (Program load = dnsperf("warming", ours, 4 * TURN_SECONDS)) {
                 check(ours);
                 load.awaitEnd();
@@ -59,11 +60,9 @@ final class DnsRace {
         }
     }
 
-    private Sidecar agent() throws Exception {
-        String yaml = "{agent: {bind: '127.0.0.1:0'}, api: {enabled: false}, dns: {bind: '127.0.0.1:0'}}";
-        Keyring keyring = Keyring.of("bench", List.of(Keyring.generate(new SecureRandom())));
-        Sidecar agent = Sidecar.start(ConfigReader.read("bench", yaml, Map.of()), keyring, "bench", List.of());
-        for (Map.Entry<String, Set<String>> service : wanted.entrySet()) {
+    private Sidecar agent(TestSwarm swarm) throws Exception {
+Sidecar agent = swarm.start("{api: {enabled: false}, dns: {bind: '127.0.0.1:0'}}");
+        for (Map.Entry<String, Set<String>> service : expected.entrySet()) {
             for (String address : service.getValue()) {
                 String body = "{port: 80, id: at-%s, address: %s}".formatted(address.replace('.', '-'), address);
                 agent.services()
@@ -78,7 +77,7 @@ final class DnsRace {
         StringBuilder options =
                 new StringBuilder("--keep-in-foreground --conf-file=/dev/null --pid-file --log-facility=-"
                         + " --no-resolv --no-hosts --bind-interfaces --listen-address=127.0.0.1 --port=" + port);
-        wanted.forEach((name, addresses) -> addresses.forEach(
+        expected.forEach((name, addresses) -> addresses.forEach(
                 address -> options.append(" --host-record=%s.service.murmur,%s".formatted(name, address))));
         return start("dnsmasq", "dnsmasq " + options);
     }
@@ -88,7 +87,7 @@ final class DnsRace {
     }
 
     private Program start(String name, String command) throws IOException {
-        return Program.start(name, folder, List.of(command.split(" ", -1)), Map.of());
+        return Program.start(name, directory, List.of(command.split(" ", -1)), Map.of());
     }
 
     private double rate(String name, int port) throws IOException, InterruptedException {
@@ -115,7 +114,7 @@ final class DnsRace {
                 .orElseThrow(() -> new IllegalStateException(log));
     }
 
-    /** dig prints each question behind a semicolon, and then the records of its answer. */
+    /** dig prints each question after a semicolon, followed by its answer records. */
     private void check(int port) throws IOException, InterruptedException {
         try (Program dig =
                 start("dig", "dig -b 127.0.0.1 @127.0.0.1 -p " + port + " +noall +question +answer -f questions")) {
@@ -123,7 +122,7 @@ final class DnsRace {
             long right =
                     Stream.of(dig.log().split(";", -1)).filter(this::isRight).count();
             System.out.printf(
-                    "dns: %d of %d answers under load are right%n", right, CHECKS / wanted.size() * wanted.size());
+                    "dns: %d of %d answers under load are right%n", right, CHECKS / expected.size() * expected.size());
         }
     }
 
@@ -135,7 +134,7 @@ final class DnsRace {
                 .sorted()
                 .toList();
         return !records.isEmpty()
-                && records.equals(wanted.getOrDefault(service, Set.of()).stream()
+                && records.equals(expected.getOrDefault(service, Set.of()).stream()
                         .map(address -> service + ".service.murmur. 1 IN A " + address)
                         .toList());
     }

@@ -18,12 +18,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills the leader of a group again and again, and measures how long it takes until all others know another one. A new agent
- * replaces the killed one. The next leader is killed when all agents are in the group's configuration.
+ * Repeatedly kills a group's leader, and measures the time until all other agents know a new one. A new agent replaces
+ * the killed one, and the next run starts once it is in the group's configuration.
  */
-final class Succession {
-    private static final Random DICE = new Random(11);
-    private static final long PATIENCE_NANOS = 120 * Swarm.SECOND;
+final class Failover {
+    private static final Random RANDOM = new Random(11);
+    private static final long TIMEOUT_NANOS = 120 * Swarm.SECOND;
 
     private final int agents;
     private final Map<Integer, Ids> configured = new ConcurrentHashMap<>();
@@ -31,7 +31,7 @@ final class Succession {
     private final Millis acting = new Millis();
     private final Millis candidacies = new Millis();
 
-    Succession(int agents) {
+    Failover(int agents) {
         this.agents = agents;
     }
 
@@ -39,18 +39,18 @@ final class Succession {
         try (Swarm swarm = new Swarm(agents, Signatures.ED25519, Topology.HIERARCHICAL)) {
             swarm.start(this::observers);
             for (int run = 0; run < runs; run++) {
-                expect("a whole group", () -> whole(swarm));
-                Swarm.pause(Swarm.SECOND + DICE.nextInt(1_000) * 1_000_000L);
-                succeed(swarm, run);
+                expect("a whole group", () -> converged(swarm));
+                Swarm.pause(Swarm.SECOND + RANDOM.nextInt(1_000) * 1_000_000L);
+                killLeader(swarm, run);
                 swarm.add(this::observers);
             }
         }
         System.out.printf("leader: %d agents, another leader known to all: %s%n", agents, known);
         System.out.printf("leader: %d agents, another leader acts: %s%n", agents, acting);
-        System.out.printf("leader: %d agents, from standing to winning: %s%n", agents, candidacies);
+        System.out.printf("leader: %d agents, from candidacy to election: %s%n", agents, candidacies);
     }
 
-    private void succeed(Swarm swarm, int run) {
+    private void killLeader(Swarm swarm, int run) {
         Leadership before = leadership(swarm.running().getFirst());
         Node leader = swarm.running().stream()
                 .filter(node -> node.self().id() == before.leader())
@@ -69,8 +69,8 @@ final class Succession {
     }
 
     private static void expect(String what, BooleanSupplier condition) {
-        if (!Swarm.await(PATIENCE_NANOS, condition)) {
-            throw new IllegalStateException("not in time: " + what);
+        if (!Swarm.await(TIMEOUT_NANOS, condition)) {
+            throw new IllegalStateException("timed out waiting for " + what);
         }
     }
 
@@ -79,13 +79,13 @@ final class Succession {
             @Override
             public void event(Event event) {
                 if (event instanceof TreeEvent.Elected(int level, long group, ElectionEvent elected) && level == 0) {
-                    note(agent, elected);
+                    record(agent, elected);
                 }
             }
         });
     }
 
-    private void note(int agent, ElectionEvent event) {
+    private void record(int agent, ElectionEvent event) {
         if (event instanceof ElectionEvent.Configured(var configuration)) {
             configured.put(agent, configuration.members());
         } else if (event instanceof ElectionEvent.BecameLeader won && won.term() > 1) {
@@ -95,8 +95,8 @@ final class Succession {
         }
     }
 
-    /** Whether all know the same leader and hold a configuration of them all. */
-    private boolean whole(Swarm swarm) {
+    /** Returns whether all agents know the same leader and have a configuration that includes them all. */
+    private boolean converged(Swarm swarm) {
         long[] ids =
                 swarm.running().stream().mapToLong(node -> node.self().id()).toArray();
         Ids all = Ids.of(ids).sorted();
@@ -106,13 +106,13 @@ final class Succession {
                 && led(swarm, 0);
     }
 
-    /** Whether all that run know the same leader, of a later term, and it runs. */
+    /** Returns whether all running agents follow the same running leader in a term after {@code term}. */
     private static boolean led(Swarm swarm, long term) {
         List<Node> running = swarm.running();
         long leader = leadership(running.getFirst()).leader();
         return running.stream().anyMatch(node -> node.self().id() == leader)
                 && running.stream()
-                        .map(Succession::leadership)
+                        .map(Failover::leadership)
                         .allMatch(each -> each.leader() == leader && each.term() > term);
     }
 

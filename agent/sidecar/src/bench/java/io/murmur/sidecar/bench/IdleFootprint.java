@@ -13,15 +13,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What whole agents cost that nobody uses, in this build and in another one. Each build runs {@link #main} in a JVM of its own, so
- * that method may only use what both have.
+ * Compares the footprint of idle agents in this build and another. Each build runs {@link #main} in its own JVM, so
+ * that method may use only what both builds have. It avoids {@code TestSwarm}, whose YAML mapper would add to the
+ * measured memory.
  */
 public final class IdleFootprint {
     private static final int SECONDS = 60;
 
     private IdleFootprint() {}
 
-    /** @param checkout in which the other build was packaged */
+    /** @param checkout the checkout in which the other build was packaged */
     static void compare(int agents, Path checkout) throws IOException, InterruptedException {
         List<Process> both = List.of(
                 launch("this", Path.of("target"), agents),
@@ -51,14 +52,17 @@ public final class IdleFootprint {
                 .start();
     }
 
-    /** Measures the memory of one agent, then the datagrams of several. Takes the name of the build and the number of agents. */
-    public static void main(String[] words) throws Exception {
-        int agents = Integer.parseInt(words[1]);
+    /**
+     * Measures the memory of one agent, then the traffic of several. The arguments are the build's name and the number
+     * of agents.
+     */
+    public static void main(String[] args) throws Exception {
+        int agents = Integer.parseInt(args[1]);
         Keyring keyring = Keyring.of("bench", List.of(Keyring.generate(new SecureRandom())));
         Counts counts = new Counts();
         Sidecar first = start("", keyring, counts);
         Swarm.pause(25 * Swarm.SECOND);
-        tellMemory(words[0]);
+        printMemory(args[0]);
         for (int i = 1; i < agents; i++) {
             start("127.0.0.1:" + first.node().self().address().port(), keyring, counts);
         }
@@ -70,7 +74,7 @@ public final class IdleFootprint {
         System.out.println(String.format(
                 Locale.ROOT,
                 "unused: %s build, each agent %.2f datagrams/s, %.0f B/s",
-                words[0],
+                args[0],
                 (counts.datagrams() - datagrams) / agentSeconds,
                 (counts.bytes() - bytes) / agentSeconds));
         System.exit(0);
@@ -81,7 +85,7 @@ public final class IdleFootprint {
         return Sidecar.start(ConfigReader.read("bench", yaml, Map.of()), keyring, "bench", List.of(counts));
     }
 
-    private static void tellMemory(String build) {
+    private static void printMemory(String build) {
         System.gc();
         long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         long classes = ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -15,40 +15,40 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * Measures what docs/reference/benchmarks.md lists: {@code join N}, {@code update N}, {@code death N}, {@code load N SECONDS},
- * {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N}, {@code stall N
- * PER_SECOND SECONDS}, {@code services N}, {@code dns PLACES}, {@code choose N}, {@code page N SECONDS}, {@code unused N
- * OTHER_CHECKOUT}.
+ * Runs the benchmarks of docs/reference/benchmarks.md: {@code join N}, {@code update N}, {@code death N}, {@code load N
+ * SECONDS}, {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N},
+ * {@code stall N PER_SECOND SECONDS}, {@code services N}, {@code dns INSTANCES}, {@code choose N}, {@code page N
+ * SECONDS}, {@code unused N OTHER_CHECKOUT}.
  */
 public final class Measure {
-    private static final Random DICE = new Random(7);
+    private static final Random RANDOM = new Random(7);
 
     private Measure() {}
 
-    public static void main(String[] words) throws Exception {
-        int agents = Integer.parseInt(words[1]);
-        switch (words[0]) {
+    public static void main(String[] args) throws Exception {
+        int agents = Integer.parseInt(args[1]);
+        switch (args[0]) {
             case "join" -> join(agents, 10);
             case "update" -> update(agents, 30);
             case "death" -> death(agents, 10);
-            case "load" -> load(agents, Integer.parseInt(words[2]));
+            case "load" -> load(agents, Integer.parseInt(args[2]));
             case "rate" ->
-                new Rate(Integer.parseInt(words[2]), Integer.parseInt(words[3]))
-                        .measure(agents, words[4].toUpperCase(Locale.ROOT));
-            case "leader" -> new Succession(agents).measure(12);
-            case "stall" -> new Stall(Integer.parseInt(words[2]), Integer.parseInt(words[3])).measure(agents);
+                new Rate(Integer.parseInt(args[2]), Integer.parseInt(args[3]))
+                        .measure(agents, args[4].toUpperCase(Locale.ROOT));
+            case "leader" -> new Failover(agents).measure(12);
+            case "stall" -> new Stall(Integer.parseInt(args[2]), Integer.parseInt(args[3])).measure(agents);
             case "services" -> new Discovery().measure(agents, 10);
             case "dns" -> new DnsRace(agents).measure();
             case "choose" -> Choosing.measure(agents);
-            case "page" -> PageFrames.measure(agents, Integer.parseInt(words[2]));
-            case "unused" -> IdleFootprint.compare(agents, Path.of(words[2]));
-            case "idle" -> idle(agents, Integer.parseInt(words[2]));
-            default -> throw new IllegalArgumentException("nothing to measure: " + words[0]);
+            case "page" -> PageFrames.measure(agents, Integer.parseInt(args[2]));
+            case "unused" -> IdleFootprint.compare(agents, Path.of(args[2]));
+            case "idle" -> idle(agents, Integer.parseInt(args[2]));
+            default -> throw new IllegalArgumentException("unknown benchmark: " + args[0]);
         }
         System.exit(0);
     }
 
-    /** All started at once: how long after the last one is up everyone knows everyone. */
+    /** Starts all agents at once, and measures the time from the last start to full membership. */
     private static void join(int agents, int runs) throws SocketException, InterruptedException {
         Millis times = new Millis();
         for (int run = 0; run < runs; run++) {
@@ -63,17 +63,17 @@ public final class Measure {
         System.out.printf("join: %d agents, all know all after the last is up: %s%n", agents, times);
     }
 
-    /** One write into a quiet swarm: how long until every agent holds it. */
+    /** Measures how long one write takes to reach every agent of an idle swarm. */
     private static void update(int agents, int writes) throws SocketException, InterruptedException {
         Millis times = new Millis();
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of())) {
             for (int i = 0; i < writes; i++) {
-                Swarm.pause(3 * Swarm.SECOND + DICE.nextInt(1_500) * 1_000_000L);
+                Swarm.pause(3 * Swarm.SECOND + RANDOM.nextInt(1_500) * 1_000_000L);
                 byte[] key = ("key-" + i).getBytes(StandardCharsets.UTF_8);
                 Hash hash = Scope.SWARM.place(key, new Hasher());
                 long start = System.nanoTime();
                 swarm.nodes()
-                        .get(DICE.nextInt(agents))
+                        .get(RANDOM.nextInt(agents))
                         .put(key, new byte[56], Scope.SWARM)
                         .join();
                 boolean all = Swarm.await(
@@ -89,28 +89,28 @@ public final class Measure {
         System.out.printf("update: %d agents, one update on all: %s%n", agents, times);
     }
 
-    /** One agent's socket closes: how long until every other agent counts it as dead. */
+    /** Kills an agent, and measures the time until all others declare it dead. */
     private static void death(int agents, int runs) throws SocketException, InterruptedException {
         Millis times = new Millis();
         for (int run = 0; run < runs; run++) {
             Counts counts = new Counts();
             try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {
-                Swarm.pause(DICE.nextInt(1_000) * 1_000_000L);
-                Node victim = swarm.nodes().get(DICE.nextInt(agents));
+                Swarm.pause(RANDOM.nextInt(1_000) * 1_000_000L);
+                Node victim = swarm.nodes().get(RANDOM.nextInt(agents));
                 long start = System.nanoTime();
                 victim.kill();
                 boolean dead = Swarm.await(
-                        60 * Swarm.SECOND, () -> swarm.buried(victim.self().id()));
+                        60 * Swarm.SECOND, () -> swarm.declaredDead(victim.self().id()));
                 times.add(System.nanoTime() - start);
                 System.out.printf(
                         "death: run %d %s, others declared dead: %d%n",
-                        run, dead ? "dead" : "NOT DEAD", counts.buried().size() - 1);
+                        run, dead ? "dead" : "NOT DEAD", counts.declaredDead().size() - 1);
             }
         }
         System.out.printf("death: %d agents, dead on all: %s%n", agents, times);
     }
 
-    /** Every core burns for some time: is any live agent declared dead? */
+    /** Saturates every core, and counts the live agents that are declared dead. */
     private static void load(int agents, int seconds) throws SocketException, InterruptedException {
         Counts counts = new Counts();
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {
@@ -123,7 +123,7 @@ public final class Measure {
                     }
                 }));
             }
-            counts.load(); // tells the share since it was asked before
+            counts.load(); // starts the measurement interval
             Swarm.pause(seconds * Swarm.SECOND);
             double busy = counts.load();
             burners.forEach(Thread::interrupt);
@@ -134,11 +134,11 @@ public final class Measure {
                     seconds,
                     100 * busy,
                     counts.suspicions(),
-                    counts.buried().size());
+                    counts.declaredDead().size());
         }
     }
 
-    /** Nothing happens: what an agent costs. */
+    /** Measures the traffic and CPU use of an idle agent. */
     private static void idle(int agents, int seconds) throws SocketException, InterruptedException {
         Counts counts = new Counts();
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** Times measured again and again, in milliseconds. */
+/** A sample of durations, in milliseconds. */
 final class Millis {
     private final List<Double> times = new ArrayList<>();
 

@@ -15,22 +15,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** How many updates a second all agents together can write, with every one of them reaching every agent. */
+/** Measures the total write rate at which every update still reaches every agent. */
 final class Rate {
     private static final int UPDATE_BYTES = 56;
-    private static final int OPEN_MAX = 1_024;
-    private static final long AT_A_TIME_NANOS = 1_000_000;
+    private static final int IN_FLIGHT_MAX = 1_024;
+    private static final long STEP_NANOS = 1_000_000;
 
     private final int perSecond;
     private final int seconds;
-    private final LongAdder refused = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
 
     Rate(int perSecond, int seconds) {
         this.perSecond = perSecond;
         this.seconds = seconds;
     }
 
-    /** @param signatures those of the configuration, or {@code BATCH} for signatures that cover several updates */
+    /**
+     * @param signatures a value of {@code security.signatures}, or {@code BATCH} for one signature per batch of updates
+     */
     void measure(int agents, String signatures) throws SocketException, InterruptedException {
         Counts counts = new Counts();
         try (Swarm swarm = Swarm.quiet(agents, signatures, i -> List.of(counts))) {
@@ -39,14 +41,14 @@ final class Rate {
             writeAll(swarm, agents, start);
             long written = System.nanoTime();
             long total = (long) (perSecond / agents) * seconds * agents;
-            boolean whole = Swarm.await(
+            boolean complete = Swarm.await(
                     60 * Swarm.SECOND,
                     () -> swarm.nodes().stream()
                             .allMatch(node -> node.view().state().size() == total));
             long end = System.nanoTime();
             System.out.printf(
                     Locale.ROOT,
-                    "rate: %d agents, %s, %d updates of %d bytes asked at %d/s, written at %.0f/s (%d times told to wait),"
+                    "rate: %d agents, %s, %d updates of %d bytes offered at %d/s, written at %.0f/s (%d retries),"
                             + " %s, all on all %.3f s after the last; %.2f cores; %s;"
                             + " live agents declared dead: %d%n",
                     agents,
@@ -55,12 +57,12 @@ final class Rate {
                     UPDATE_BYTES,
                     perSecond,
                     total * 1e9 / (written - start),
-                    refused.sum(),
-                    whole ? "none lost" : "SOME LOST",
+                    rejected.sum(),
+                    complete ? "none lost" : "SOME LOST",
                     (end - written) / 1e9,
                     (double) (counts.cpuNanos() - cpu) / (end - start),
                     counts,
-                    counts.buried().size());
+                    counts.declaredDead().size());
         }
     }
 
@@ -76,34 +78,34 @@ final class Rate {
     }
 
     private void write(Node node, int writer, int agents, long start) {
-        Semaphore open = new Semaphore(OPEN_MAX);
+        Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
         long share = perSecond / agents;
         long all = share * seconds;
         for (long done = 0; done < all; ) {
             long due = Math.min(all, (System.nanoTime() - start) * share / Swarm.SECOND);
             for (; done < due; done++) {
-                open.acquireUninterruptibly();
-                put(node, update(writer, done), open);
+                inFlight.acquireUninterruptibly();
+                put(node, update(writer, done), inFlight);
             }
-            LockSupport.parkNanos(AT_A_TIME_NANOS);
+            LockSupport.parkNanos(STEP_NANOS);
         }
-        open.acquireUninterruptibly(OPEN_MAX);
+        inFlight.acquireUninterruptibly(IN_FLIGHT_MAX);
     }
 
-    private void put(Node node, byte[] update, Semaphore open) {
+    private void put(Node node, byte[] update, Semaphore inFlight) {
         byte[] key = Arrays.copyOf(update, 16);
         byte[] value = Arrays.copyOfRange(update, 16, UPDATE_BYTES);
         var _ = node.put(key, value, Scope.SWARM).whenComplete((outcome, failure) -> {
             if (outcome instanceof Outcome.Written) {
-                open.release();
+                inFlight.release();
             } else {
-                refused.increment();
-                CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS).execute(() -> put(node, update, open));
+                rejected.increment();
+                CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS).execute(() -> put(node, update, inFlight));
             }
         });
     }
 
-    /** 16 bytes of key, 40 of value. */
+    /** Returns a 16-byte key followed by a 40-byte value. */
     private static byte[] update(int writer, long number) {
         String key = String.format(Locale.ROOT, "w%03d-%011d", writer, number);
         return Arrays.copyOf(key.getBytes(StandardCharsets.US_ASCII), UPDATE_BYTES);

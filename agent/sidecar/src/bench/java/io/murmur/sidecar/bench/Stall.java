@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigDuration;
-import io.murmur.config.HostPort;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;
@@ -12,7 +11,8 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +21,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,13 +31,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What a collector that stalls costs: the same updates while a receiver takes what agents tell it, and while it answers
- * nobody, by turns in one run, with a share of all operations as spans.
+ * Measures the cost of a stalled telemetry collector. Runs the same write load while the collector alternately responds
+ * and hangs, with a fraction of all operations traced.
  */
 final class Stall {
     private static final int TURNS = 4;
     private static final int KEYS = 1_000;
-    private static final int OPEN_MAX = 1_024;
+    private static final int IN_FLIGHT_MAX = 1_024;
     private static final int MICROS = 2_000_000;
     private static final double SPAN_SHARE = .2;
     private static final long MEBI = 1 << 20;
@@ -55,56 +54,36 @@ final class Stall {
     }
 
     void measure(int agents) throws Exception {
-        List<Sidecar> swarm = new ArrayList<>();
-        Keyring keyring = Keyring.of("stall", List.of(Keyring.generate(new SecureRandom())));
-        int port = receiver.freePort();
-        for (int i = 0; i < agents; i++) {
-            swarm.add(
-                    Sidecar.start(config(swarm, i == 0 ? "127.0.0.1:" + port : ""), keyring, "bench", List.of(delays)));
-        }
-        Swarm.await(
-                30 * Swarm.SECOND,
-                () -> swarm.stream().allMatch(one -> one.node().view().roster().live() == agents));
+        TestSwarm fixture = new TestSwarm();
+int port = Ports.free(1).getFirst();
+for (int i = 0; i < agents; i++) {
+fixture.start(config(fixture, i == 0 ? "127.0.0.1:" + port : ""), delays);
+}
+fixture.awaitMembers();
+List<Sidecar> swarm = fixture.agents();
         turn(swarm, "warm-up", seconds / 3);
         for (int turn = 0; turn < TURNS; turn++) {
             receiver.stall(turn % 2 == 1);
-            turn(swarm, turn % 2 == 1 ? "stalled" : "taking", seconds);
+            turn(swarm, turn % 2 == 1 ? "stalled" : "healthy", seconds);
             System.out.println("stall:   agent 0 " + dropped(port));
         }
         receiver.stall(false);
-        swarm.forEach(Sidecar::close);
+        fixture.close();
     }
 
-    private Config config(List<Sidecar> before, String prometheus) {
-        Config base = Config.DEFAULT;
-        List<HostPort> seeds = before.isEmpty()
-                ? List.of()
-                : List.of(new HostPort(
-                        "127.0.0.1", before.getFirst().node().self().address().port()));
-        HostPort any = new HostPort("127.0.0.1", 0);
-        return base.with(new Config.Agent("agent-" + before.size(), any, "", seeds, ConfigDuration.parse("100ms")))
-                .with(new Config.Security(
-                        List.of(), "", Config.Signatures.NONE, base.security().sendersMax()))
-                .with(new Config.Api(
-                        false,
-                        any,
-                        false,
-                        base.api().bodyMax(),
-                        base.api().writeWait(),
-                        base.api().watchHistory(),
-                        base.api().watchersMax(),
-                        base.api().heartbeat()))
-                .with(new TelemetryConfig(
+    private Config config(TestSwarm fixture, String prometheus) {
+return fixture.config("{agent: {leave: 100ms}, security: {signatures: none}, api: {enabled: false}}")
+.with(new TelemetryConfig(
                         receiver.endpoint(), ConfigDuration.parse("5s"), prometheus, "", SPAN_SHARE, 1, 10, 8));
     }
 
-    private void turn(List<Sidecar> swarm, String name, int lasting) throws InterruptedException {
+    private void turn(List<Sidecar> swarm, String name, int durationSeconds) throws InterruptedException {
         delays.clear();
-        LongAdder refused = new LongAdder();
+        LongAdder rejected = new LongAdder();
         long start = System.nanoTime();
         List<Thread> writers = new ArrayList<>();
         for (Sidecar one : swarm) {
-            writers.add(Thread.ofPlatform().start(() -> write(one.node(), swarm.size(), lasting, start, refused)));
+            writers.add(Thread.ofPlatform().start(() -> write(one.node(), swarm.size(), durationSeconds, start, rejected)));
         }
         for (Thread writer : writers) {
             writer.join();
@@ -121,11 +100,11 @@ final class Stall {
         Runtime heap = Runtime.getRuntime();
         System.out.printf(
                 Locale.ROOT,
-                "stall: %-8s %d updates at %.0f/s, %d refused, %s; write to apply mean %.3f ms, median %.3f, 99th %.3f; heap %d MiB%n",
+                "stall: %-8s %d updates at %.0f/s, %d rejected, %s; write to apply mean %.3f ms, median %.3f, 99th %.3f; heap %d MiB%n",
                 name,
-                (long) (perSecond / swarm.size()) * swarm.size() * lasting,
-                (long) (perSecond / swarm.size()) * swarm.size() * lasting / written,
-                refused.sum(),
+                (long) (perSecond / swarm.size()) * swarm.size() * durationSeconds,
+                (long) (perSecond / swarm.size()) * swarm.size() * durationSeconds / written,
+                rejected.sum(),
                 same ? "none lost" : "SOME LOST",
                 delays.meanMillis(),
                 delays.millis(.5),
@@ -133,26 +112,26 @@ final class Stall {
                 (heap.totalMemory() - heap.freeMemory()) / MEBI);
     }
 
-    private void write(Node node, int writers, int lasting, long start, LongAdder refused) {
-        Semaphore open = new Semaphore(OPEN_MAX);
+    private void write(Node node, int writers, int durationSeconds, long start, LongAdder rejected) {
+        Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
         long share = perSecond / writers;
-        long all = share * lasting;
+        long all = share * durationSeconds;
         for (long done = 0; done < all; ) {
             long due = Math.min(all, (System.nanoTime() - start) * share / Swarm.SECOND);
             for (; done < due; done++) {
-                open.acquireUninterruptibly();
+                inFlight.acquireUninterruptibly();
                 byte[] key = (node.self().name() + "-" + done % KEYS).getBytes(StandardCharsets.US_ASCII);
                 byte[] value = Long.toString(done).getBytes(StandardCharsets.US_ASCII);
                 var _ = node.put(key, value, Scope.SWARM).whenComplete((outcome, failure) -> {
                     if (!(outcome instanceof Outcome.Written)) {
-                        refused.increment();
+                        rejected.increment();
                     }
-                    open.release();
+                    inFlight.release();
                 });
             }
             LockSupport.parkNanos(1_000_000);
         }
-        open.acquireUninterruptibly(OPEN_MAX);
+        inFlight.acquireUninterruptibly(IN_FLIGHT_MAX);
     }
 
     private static String dropped(int port) throws IOException, InterruptedException {
@@ -168,7 +147,7 @@ final class Stall {
                 .toString();
     }
 
-    /** How long entries took to those who applied them, in microseconds. */
+    /** A histogram of write-to-apply delays, in microseconds. */
     private static final class Delays implements Observer {
         private final AtomicLongArray micros = new AtomicLongArray(MICROS + 1);
 
@@ -211,7 +190,7 @@ final class Stall {
         }
     }
 
-    /** Takes whatever comes, or answers nobody. */
+    /** An OTLP endpoint that either accepts every request or hangs. */
     private static final class Receiver {
         private final HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -219,7 +198,7 @@ final class Stall {
 
         Receiver() throws IOException {
             server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-            server.createContext("/", this::take);
+            server.createContext("/", this::handle);
             server.start();
         }
 
@@ -227,18 +206,12 @@ final class Stall {
             return "http://127.0.0.1:" + server.getAddress().getPort();
         }
 
-        int freePort() throws IOException {
-            try (var socket = new java.net.ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            }
-        }
-
         synchronized void stall(boolean now) {
             stalled = now;
             notifyAll();
         }
 
-        private void take(HttpExchange exchange) throws IOException {
+        private void handle(HttpExchange exchange) throws IOException {
             exchange.getRequestBody().readAllBytes();
             waitWhileStalled();
             exchange.sendResponseHeaders(200, -1);

@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
-/** Real agents on loopback in this process, each with a socket of its own. */
+/** Real agents on loopback in this process, each with its own socket. */
 final class Swarm implements AutoCloseable {
     static final long SECOND = 1_000_000_000L;
 
@@ -66,8 +66,8 @@ final class Swarm implements AutoCloseable {
     }
 
     /**
-     * Starts all agents, one right after the other; each knows the first three as seeds, or the first alone, which founds
-     * the first group, in a swarm that has groups.
+     * Starts all agents. The seeds are the first three in a flat swarm, and in a tree only the first, which bootstraps
+     * the first group.
      */
     void start(IntFunction<List<Observer>> observers) throws InterruptedException {
         List<HostPort> seeds = ports.stream()
@@ -79,7 +79,7 @@ final class Swarm implements AutoCloseable {
         }
     }
 
-    /** Starts one more agent, which looks for those that run. */
+    /** Starts another agent with the running ones as seeds. */
     void add(IntFunction<List<Observer>> observers) throws InterruptedException {
         List<HostPort> seeds = running().stream()
                 .map(node -> new HostPort("127.0.0.1", node.self().address().port()))
@@ -101,7 +101,7 @@ final class Swarm implements AutoCloseable {
                 config, keyring, new EphemeralStore(1 << 20), loops.next(), observers.apply(number), new Troubles()));
     }
 
-    /** Starts the same, where a signature may cover several updates. */
+    /** Like the other overload, but also accepts {@code BATCH} for one signature per batch of updates. */
     static Swarm quiet(int size, String signatures, IntFunction<List<Observer>> observers)
             throws SocketException, InterruptedException {
         boolean batch = signatures.equals(Seals.BATCH.name());
@@ -110,7 +110,7 @@ final class Swarm implements AutoCloseable {
         return swarm.quiet(observers);
     }
 
-    /** Starts a swarm that nobody observes, and waits until all know all and are quiet. */
+    /** Starts a swarm, and waits until membership has converged and gossip has settled. */
     static Swarm quiet(int size, Signatures signatures, IntFunction<List<Observer>> observers)
             throws SocketException, InterruptedException {
         return new Swarm(size, signatures).quiet(observers);
@@ -133,20 +133,20 @@ final class Swarm implements AutoCloseable {
         return nodes.stream().filter(Node::running).toList();
     }
 
-    /** Whether everyone knows everyone. */
+    /** Returns whether every agent sees all members as live. */
     boolean complete() {
         return nodes.stream().allMatch(node -> node.view().roster().live() == ports.size());
     }
 
-    /** Whether every agent that runs counts a member as dead. */
-    boolean buried(long id) {
+    /** Returns whether every running agent has declared the member dead. */
+    boolean declaredDead(long id) {
         return nodes.stream().filter(Node::running).allMatch(node -> {
             Member member = node.view().roster().find(id);
             return member != null && member.status() == Status.DEAD;
         });
     }
 
-    /** Looks again and again until a condition holds; false when it did not in time. */
+    /** Polls until the condition is true. Returns false on timeout. */
     static boolean await(long nanosMax, BooleanSupplier condition) {
         long end = System.nanoTime() + nanosMax;
         while (!condition.getAsBoolean()) {
@@ -158,7 +158,6 @@ final class Swarm implements AutoCloseable {
         return true;
     }
 
-    /** Lets time pass. */
     static void pause(long nanos) {
         long end = System.nanoTime() + nanos;
         for (long left = nanos; left > 0; left = end - System.nanoTime()) {

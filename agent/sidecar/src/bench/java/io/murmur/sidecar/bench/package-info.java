@@ -1,6 +1,6 @@
 /**
- * Measures real agents on loopback. {@link io.murmur.sidecar.bench.Measure} is the program; {@link
- * io.murmur.sidecar.bench.Swarm} is what it measures, with the defaults for a local network.
+ * Benchmarks of real agents on loopback, with the LAN defaults. {@link io.murmur.sidecar.bench.Measure} is the entry
+ * point.
  */
 @NullMarked
 package io.murmur.sidecar.bench;

@@ -6,17 +6,17 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The queries that every agent answers by itself. */
-final class OwnAnswers {
-    private final long beganNanos = System.nanoTime();
+/** The queries that every agent responds to without a handler. */
+final class BuiltInQueries {
+    private final long startNanos = System.nanoTime();
 
-    /** Returns the answer to a query. Null if only a handler can know it. */
+    /** Returns the response, or null if the query is not built in. */
     @Nullable
-    String to(String name) {
+    String respond(String name) {
         return switch (name) {
             case "version" -> Build.VERSION;
             case "uptime" ->
-                Duration.ofSeconds((System.nanoTime() - beganNanos) / 1_000_000_000)
+                Duration.ofSeconds((System.nanoTime() - startNanos) / 1_000_000_000)
                         .toString()
                         .substring(2)
                         .toLowerCase(Locale.ROOT);

@@ -4,50 +4,49 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads all that a command prints, and keeps the beginning. */
-final class KeptOutput implements Runnable {
-    /** The most bytes that are kept. */
+/** Drains a command's output and retains the start of it. */
+final class CapturedOutput implements Runnable {
     static final int BYTES_MAX = 4_096;
 
-    /** What a command leaves running may hold its output open, so the wait for its end has a limit. */
-    private static final long PATIENCE_MILLIS = 500;
+    /** Bounds the wait for the end of the stream, which a background process may hold open. */
+    private static final long DRAIN_TIMEOUT_MILLIS = 500;
 
     private final InputStream from;
-    private final Thread reading =
+    private final Thread reader =
             Thread.ofPlatform().name("murmur-output").daemon().unstarted(this);
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
 
-    private KeptOutput(InputStream from) {
+    private CapturedOutput(InputStream from) {
         this.from = from;
     }
 
-    static KeptOutput of(InputStream from) {
-        KeptOutput output = new KeptOutput(from);
-        output.reading.start();
+    static CapturedOutput of(InputStream from) {
+        CapturedOutput output = new CapturedOutput(from);
+        output.reader.start();
         return output;
     }
 
     @Override
     public void run() {
-        byte[] part = new byte[BYTES_MAX];
+        byte[] buffer = new byte[BYTES_MAX];
         try (from) {
-            for (int read = from.read(part); read >= 0; read = from.read(part)) {
-                keep(part, read);
+            for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
+                append(buffer, read);
             }
         } catch (IOException e) {
-            // the command was stopped, and what it printed before is there
+            // the command was killed; keep what it printed so far
         }
     }
 
-    private synchronized void keep(byte[] part, int length) {
-        kept.write(part, 0, Math.min(length, BYTES_MAX - kept.size()));
+    private synchronized void append(byte[] buffer, int length) {
+        captured.write(buffer, 0, Math.min(length, BYTES_MAX - captured.size()));
     }
 
-    /** Returns the beginning of the output of a command that has ended. */
+    /** Returns the retained output. Call it after the command has exited. */
     byte[] bytes() throws InterruptedException {
-        reading.join(PATIENCE_MILLIS);
+        reader.join(DRAIN_TIMEOUT_MILLIS);
         synchronized (this) {
-            return kept.toByteArray();
+            return captured.toByteArray();
         }
     }
 }

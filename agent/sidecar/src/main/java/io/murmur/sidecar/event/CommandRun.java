@@ -9,36 +9,34 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/**
- * Runs a handler's command. It gets no shell, so no text that others sent can become a part of it.
- */
+/** Runs a handler's command. No shell is involved, so event data cannot inject commands. */
 final class CommandRun {
     private CommandRun() {}
 
     /**
-     * How a run ended.
+     * The outcome of a run.
      *
-     * @param code the exit code; -1 if the command was stopped because it took too long
+     * @param code the exit code, or -1 if the command timed out
      */
     record Result(int code, Bytes output, Bytes errors) {
-        boolean late() {
+        boolean timedOut() {
             return code < 0;
         }
     }
 
     /**
-     * Runs a command and waits for its end. Throws if it cannot be started. A late command is killed with all that it has
-     * started. One that exits in time may leave processes behind, such as a service that it has restarted.
+     * Runs a command and waits for it to exit. Throws if it cannot be started. On timeout, kills its whole process
+     * group. A command that exits in time may leave processes behind, such as a service that it restarted.
      */
     static Result of(HandlerSpec handler, Occurrence occurrence) throws IOException, InterruptedException {
         Map<String, String> environment = ChildProcess.environment();
-        occurrence.tell(environment);
+        occurrence.exportTo(environment);
         ChildProcess process = ChildProcess.start(handler.run(), environment, ChildProcess.Streams.PIPE);
-        KeptOutput output = KeptOutput.of(process.output());
-        KeptOutput errors = KeptOutput.of(process.errors());
+        CapturedOutput output = CapturedOutput.of(process.output());
+        CapturedOutput errors = CapturedOutput.of(process.errors());
         boolean exited = false;
         try {
-            tell(process, occurrence.json());
+            writeInput(process, occurrence.json());
             exited = process.awaitExit(handler.within().nanos());
         } finally {
             if (!exited) {
@@ -48,12 +46,12 @@ final class CommandRun {
         return new Result(exited ? process.exitCode() : -1, Bytes.of(output.bytes()), Bytes.of(errors.bytes()));
     }
 
-    /** Writes less than a pipe holds, so this does not wait for a command that reads nothing. */
-    private static void tell(ChildProcess process, String json) {
+    /** The input fits into the pipe's buffer, so this does not block even if the command never reads it. */
+    private static void writeInput(ChildProcess process, String json) {
         try (OutputStream input = process.input()) {
             input.write(json.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // the command has ended already, or has closed its input: it does not want to know
+            // the command has exited or closed its standard input
         }
     }
 }

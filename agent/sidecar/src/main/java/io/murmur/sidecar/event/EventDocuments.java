@@ -7,21 +7,21 @@ import io.murmur.sidecar.http.Documents;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the API says about events. */
+/** The JSON documents of the event and query API. */
 public final class EventDocuments {
     private EventDocuments() {}
 
     /**
-     * An event that an application sent.
+     * An application event.
      *
-     * @param name what it is about
-     * @param payload what was sent with it as text; absent if it is not UTF-8
-     * @param payloadBase64 what was sent with it in Base64; present only if it is not UTF-8
-     * @param zone the zone that it is for; absent if it is for agents anywhere
+     * @param name the event's name
+     * @param payload the payload as text; absent if it is not UTF-8
+     * @param payloadBase64 the payload in Base64; present only if it is not UTF-8
+     * @param zone the target zone; absent if the event is for all zones
      * @param owner the id of the agent that sent it
-     * @param version no other event of the owner has it
+     * @param version unique among the owner's events
      * @param sentMillis when it was sent, in milliseconds since the Unix epoch
-     * @param delayMillis how long it took to this agent
+     * @param delayMillis how long it took to reach this agent
      */
     public record EventDocument(
             String name,
@@ -32,7 +32,7 @@ public final class EventDocuments {
             String version,
             long sentMillis,
             long delayMillis) {
-        /** Describes an event that came in an entry. */
+        /** Describes an event and the entry that carried it. */
         public static EventDocument of(SwarmEvent event, Entry entry, long delayNanos) {
             byte[] payload = event.payload().toArray();
             String text = Documents.text(payload);
@@ -48,30 +48,30 @@ public final class EventDocuments {
                     delayNanos / 1_000_000);
         }
 
-        /** Returns the payload for people. */
+        /** Returns the payload in human-readable form. */
         public String content() {
             return payload == null ? "base64:" + payloadBase64 : payload;
         }
     }
 
     /**
-     * The answers to a query.
+     * The responses to a query.
      *
-     * @param name what was asked
-     * @param asked how many agents were to answer; absent if this agent does not know them all
-     * @param answered how many have answered in time
-     * @param answers in the order of the names
+     * @param name the query's name
+     * @param asked the number of agents expected to respond; absent if this agent does not know them all
+     * @param answered the number of agents that responded in time
+     * @param answers the responses, sorted by agent name
      */
     public record QueryDocument(String name, @Nullable Integer asked, int answered, List<ReplyDocument> answers) {}
 
     /**
-     * The answer of one agent.
+     * One agent's response to a query.
      *
-     * @param agent its name; absent if it is in another group
-     * @param id its id
-     * @param answer what it said as text; absent if it is not UTF-8
-     * @param answerBase64 what it said in Base64; present only if it is not UTF-8
-     * @param afterMillis how long it took
+     * @param agent the agent's name; absent if it is in another group
+     * @param id the agent's id
+     * @param answer the response as text; absent if it is not UTF-8
+     * @param answerBase64 the response in Base64; present only if it is not UTF-8
+     * @param afterMillis how long the response took
      */
     public record ReplyDocument(
             @Nullable String agent,
@@ -79,7 +79,7 @@ public final class EventDocuments {
             @Nullable String answer,
             @Nullable String answerBase64,
             long afterMillis) {
-        /** Returns the answer for people. */
+        /** Returns the response in human-readable form. */
         public String content() {
             return answer == null ? "base64:" + answerBase64 : answer;
         }

@@ -26,33 +26,33 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Sends events in the agent's name. */
+/** Publishes events and queries from this agent, subject to the rate limit of its {@link EventRing}. */
 final class EventRequests {
     private final Node node;
     private final Entries entries;
-    private final long restMillis;
+    private final long cooldownMillis;
 
-    /** When each place of the ring was written, by the clock that is never set. */
+    /** When each slot of the ring was last written, by the monotonic clock. */
     private final Map<Bytes, Long> sentNanos = new HashMap<>();
 
-    private final long beganNanos;
+    private final long startNanos;
 
     EventRequests(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
-        this.beganNanos = node.nowNanos();
-        this.restMillis =
+        this.startNanos = node.nowNanos();
+        this.cooldownMillis =
                 EventRing.REST_INTERVALS * node.config().gossip().interval().nanos() / 1_000_000;
     }
 
-    /** Sends an event. */
+    /** Handles {@code POST /v1/events/NAME}. */
     ApiResponse send(ApiRequest request) throws ApiException {
         SwarmEvent event = event(request, TagRoutes.audience(request), null);
         Entry sent = send(event, request.creation());
         return ApiResponse.json(200, EventDocument.of(event, sent, 0)).wrote(sent);
     }
 
-    /** Sends a query. */
+    /** Publishes a query. */
     void send(ApiRequest request, Audience audience, Inquiry inquiry) throws ApiException {
         var _ = send(event(request, audience, inquiry), request.creation());
     }
@@ -66,28 +66,28 @@ final class EventRequests {
         String name = name(request);
         if (!SwarmEvent.isName(name)) {
             throw new ApiException(Problem.badRequest(
-                    "the name has 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes, without control characters"));
+                    "the name must have 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes and no control characters"));
         }
         if (request.body().length > SwarmEvent.PAYLOAD_BYTES_MAX) {
             throw new ApiException(Problem.of(
                     ProblemKind.VALUE_SIZE,
                     "up to " + SwarmEvent.PAYLOAD_BYTES_MAX
-                            + " bytes; write a longer text under a key, and name the key here"));
+                            + " bytes; store a larger payload in an entry and send its key"));
         }
         return new SwarmEvent(name, Bytes.of(request.body()), audience, inquiry);
     }
 
-    /** Writes one event after another, since each needs a place of its own. */
+    /** Synchronised so that each event gets its own slot. */
     private synchronized Entry send(SwarmEvent event, Creation creation) throws ApiException {
         long nowMillis = node.wallMillis(node.nowNanos());
-        EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), nowMillis, restMillis, new Hasher());
-        // versions run ahead of a wall clock that is slow or was set back, and that must not prolong the rest
-        long restedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), beganNanos)) / 1_000_000;
-        long waitMillis = Math.min(turn.waitMillis(), restMillis - restedMillis);
+        EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), nowMillis, cooldownMillis, new Hasher());
+        // versions run ahead of a slow or rewound wall clock, which must not extend the cooldown
+        long elapsedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), startNanos)) / 1_000_000;
+        long waitMillis = Math.min(turn.waitMillis(), cooldownMillis - elapsedMillis);
         if (waitMillis > 0) {
             throw new ApiException(Problem.of(
                     ProblemKind.EVENTS,
-                    "its last " + EventRing.PLACES + " events still spread; the next one can go in " + waitMillis
+                    "its last " + EventRing.PLACES + " events are still spreading; retry in " + waitMillis
                             + " ms"));
         }
         Lifetime lifetime = OwnLifetime.ofEvent(node.config());

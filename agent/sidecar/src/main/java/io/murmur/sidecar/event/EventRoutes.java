@@ -29,32 +29,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the API does about events.
+ * The API routes for events and queries.
  *
- * @param inbox tells which events are for this agent
+ * @param inbox selects the events that are addressed to this agent
  */
-public record EventRoutes(EventRequests posting, QueryRequests asking, EventInbox inbox, Watches watches)
+public record EventRoutes(EventRequests events, QueryRequests queries, EventInbox inbox, Watches watches)
         implements Feature {
-    private static final Parameter NAME = Parameter.query("name", "Only events with this name.");
+    private static final Parameter NAME = Parameter.query("name", "Selects the events with this name.");
 
     public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagRule tags) {
-        EventRequests posting = new EventRequests(node, entries);
-        return new EventRoutes(posting, new QueryRequests(node, posting, counts, tags), tags.inbox(node), watches);
+        EventRequests events = new EventRequests(node, entries);
+        return new EventRoutes(events, new QueryRequests(node, events, counts, tags), tags.inbox(node), watches);
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.post("/v1/events/{name}", posting::send)
-                        .does("Tells an event to the agents that run. The body is its payload, up to 512 bytes.")
+                Route.post("/v1/events/{name}", events::send)
+                        .does("Sends an event to the running agents. The body is the payload, up to 512 bytes.")
                         .takes(TagRoutes.ZONE, TagRoutes.WHERE)
                         .readsBytes()
                         .tells(EventDocument.class)
                         .writesEntries()
                         .refuses(EVENTS),
-                Route.post("/v1/queries/{name}", asking::ask)
+                Route.post("/v1/queries/{name}", queries::query)
                         .does(
-                                "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to"
+                                "Queries the running agents and collects their responses. The body is the payload, up to"
                                         + " 512 bytes.")
                         .takes(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
                         .readsBytes()
@@ -62,14 +62,14 @@ public record EventRoutes(EventRequests posting, QueryRequests asking, EventInbo
                         .writesEntries()
                         .refuses(EVENTS, UNCOUNTED),
                 Route.get("/v1/events", this::watch)
-                        .does("Follows the events for this agent, as server-sent events.")
+                        .does("Watches the events addressed to this agent, as server-sent events.")
                         .takes(NAME, SINCE, LAST_EVENT_ID)
                         .tells(
-                                new Event("ready", "The watch has begun.", null),
+                                new Event("ready", "The watch has started.", null),
                                 new Event("event", "An event has arrived.", EventDocument.class),
                                 new Event(
                                         "reset",
-                                        "The position asked for is forgotten, and events may be missing.",
+                                        "The requested position is no longer retained, so events may have been missed.",
                                         ResetDocument.class))
                         .refuses(WATCHERS));
     }

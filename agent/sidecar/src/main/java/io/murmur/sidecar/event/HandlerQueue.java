@@ -14,94 +14,93 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs a command for one occurrence after another, in their order. A few may wait, and the others are left out. Its
- * thread ends when there is nothing to do.
+ * Runs handler commands one at a time, in order. The queue is bounded and drops the overflow. Its thread exits when
+ * idle.
  */
 final class HandlerQueue implements AutoCloseable {
     private static final Logger LOG = System.getLogger(HandlerQueue.class.getName());
 
-    /** The most occurrences that wait for a command. */
-    static final int WAITING_MAX = 64;
+    static final int CAPACITY = 64;
 
     private static final int IDLE_SECONDS = 5;
 
-    private final ThreadPoolExecutor thread;
+    private final ThreadPoolExecutor executor;
     private final OutcomeCounts<HandlerOutcome> runs;
     private boolean full;
 
     HandlerQueue(OutcomeCounts<HandlerOutcome> runs) {
         this.runs = runs;
 
-        this.thread = new ThreadPoolExecutor(
+        this.executor = new ThreadPoolExecutor(
                 1,
                 1,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING_MAX),
+                new ArrayBlockingQueue<>(CAPACITY),
                 Thread.ofPlatform().name("murmur-handler").daemon().factory());
-        thread.allowCoreThreadTimeOut(true);
+        executor.allowCoreThreadTimeOut(true);
     }
 
-    /** @param answer takes what the command printed, if it ended well */
-    void add(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> answer) {
+    /** @param onSuccess receives the command's standard output if it exits with 0 */
+    void add(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> onSuccess) {
         try {
-            thread.execute(() -> run(handler, occurrence, answer));
+            executor.execute(() -> run(handler, occurrence, onSuccess));
         } catch (RejectedExecutionException e) {
-            leaveOut(handler);
+            drop(handler);
         }
     }
 
-    private synchronized void leaveOut(HandlerSpec handler) {
+    private synchronized void drop(HandlerSpec handler) {
         runs.add(HandlerOutcome.DROPPED);
         if (!full) {
             full = true;
             LOG.log(
                     Level.WARNING,
-                    "{0}: {1} occurrences wait for it already, and further ones are left out",
+                    "{0}: {1} runs are already queued; dropping further ones",
                     title(handler),
-                    WAITING_MAX);
+                    CAPACITY);
         }
     }
 
-    private synchronized void room() {
-        full = full && !thread.getQueue().isEmpty();
+    private synchronized void resetIfDrained() {
+        full = full && !executor.getQueue().isEmpty();
     }
 
-    private void run(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> answer) {
-        room();
+    private void run(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> onSuccess) {
+        resetIfDrained();
         try {
             CommandRun.Result result = CommandRun.of(handler, occurrence);
             if (result.code() == 0) {
                 runs.add(HandlerOutcome.SUCCEEDED);
-                LOG.log(Level.DEBUG, "{0} ended with 0{1}", title(handler), words(result));
-                answer.accept(result.output().toArray());
+                LOG.log(Level.DEBUG, "{0} exited with 0{1}", title(handler), outputSuffix(result));
+                onSuccess.accept(result.output().toArray());
             } else {
                 runs.add(HandlerOutcome.FAILED);
-                String end = result.late() ? "took longer than " + handler.within() : "ended with " + result.code();
-                LOG.log(Level.WARNING, "{0} {1}{2}", title(handler), end, words(result));
+                String end = result.timedOut() ? "timed out after " + handler.within() : "exited with " + result.code();
+                LOG.log(Level.WARNING, "{0} {1}{2}", title(handler), end, outputSuffix(result));
             }
         } catch (IOException e) {
             runs.add(HandlerOutcome.FAILED);
-            LOG.log(Level.WARNING, "{0} does not start: {1}", title(handler), e.getMessage());
+            LOG.log(Level.WARNING, "{0} failed to start: {1}", title(handler), e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static String words(CommandRun.Result result) {
-        String said =
+    private static String outputSuffix(CommandRun.Result result) {
+        String printed =
                 (text(result.output().toArray()) + "\n" + text(result.errors().toArray())).strip();
-        return said.isEmpty() ? "" : ": " + said.replaceAll("\\s*\\R\\s*", " | ");
+        return printed.isEmpty() ? "" : ": " + printed.replaceAll("\\s*\\R\\s*", " | ");
     }
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Stops the command that runs, and forgets what waits. */
+    /** Kills the running command and discards the queue. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     private static String title(HandlerSpec handler) {

@@ -29,61 +29,63 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes the handlers of the configuration, and answers queries. Without handlers it has no thread. Commands come from the
- * configuration alone, never from the API or from other agents.
+ * Triggers the configured handlers and responds to queries. Starts no thread unless a handler is configured. Commands
+ * come only from the configuration, never from the API or other agents.
  */
 public final class Handlers implements Observer, AutoCloseable {
-    /** An agent that joins learns of members for so long that were there before it. */
-    private static final long MEETING_NANOS = 1_000_000_000;
+    /**
+     * Members that appear this soon after the agent becomes ready were already in the swarm, and do not count as joins.
+     */
+    private static final long INITIAL_SYNC_NANOS = 1_000_000_000;
 
-    private final Map<Lane, HandlerQueue> queues = new HashMap<>();
+    private final Map<QueueKey, HandlerQueue> queues = new HashMap<>();
     private @Nullable Long readyNanos;
     private long leader;
     private @Nullable ElectionEvent earlyElection;
     private final OutcomeCounts<HandlerOutcome> runs = new OutcomeCounts<>(HandlerOutcome.class);
-    private final OwnAnswers answers = new OwnAnswers();
+    private final BuiltInQueries builtIn = new BuiltInQueries();
     private volatile @Nullable Node node;
     private volatile @Nullable EventInbox inbox;
     private boolean closed;
 
     /**
-     * Names a queue. Handlers of the swarm's own changes share one if they have the same command, so that a script never hears of a
-     * member's return before its death.
+     * Identifies a queue. Handlers of swarm changes share a queue if they have the same command, so that a script never
+     * sees a member's return before its death.
      *
-     * @param alone a handler of events or queries, which has a queue to itself
+     * @param exclusive an event or query handler, which has its own queue; otherwise null
      */
-    private record Lane(List<String> run, @Nullable HandlerSpec alone) {
-        static Lane of(HandlerSpec handler) {
-            return new Lane(handler.run(), handler.on().named() ? handler : null);
+    private record QueueKey(List<String> run, @Nullable HandlerSpec exclusive) {
+        static QueueKey of(HandlerSpec handler) {
+            return new QueueKey(handler.run(), handler.on().named() ? handler : null);
         }
     }
 
     /**
-     * Begins to wake handlers.
+     * Starts triggering handlers.
      *
-     * @param events tells which events are for the agent
+     * @param events selects the events that are addressed to this agent
      */
-    public synchronized void begin(Node begun, EventInbox events) {
+    public synchronized void begin(Node started, EventInbox events) {
         inbox = events;
-        node = begun;
-        begun.patterns().follows(this::pattern);
-        // the agent runs already, so it may be in trouble or have a leader by now
-        List<Troubles.Report> early = List.copyOf(begun.troubles().now());
-        begun.troubles().listen(this::trouble);
+        node = started;
+        started.patterns().follows(this::pattern);
+        // the agent is already running, so replay its current troubles and leader
+        List<Troubles.Report> early = List.copyOf(started.troubles().now());
+        started.troubles().listen(this::trouble);
         early.forEach(report -> trouble(report, true));
         if (earlyElection != null) {
             elected(earlyElection);
         }
     }
 
-    /** Counts how the commands have ended. An agent without handlers has no counts. */
+    /** Returns the number of runs by outcome, or an empty map if no handlers are configured. */
     public Map<HandlerOutcome, Long> runs() {
-        return wanted().isEmpty() ? Map.of() : runs.now();
+        return configured().isEmpty() ? Map.of() : runs.now();
     }
 
-    private List<HandlerSpec> wanted() {
-        Node known = node;
-        return known == null ? List.of() : known.config().events().handlers();
+    private List<HandlerSpec> configured() {
+        Node running = node;
+        return running == null ? List.of() : running.config().events().handlers();
     }
 
     @Override
@@ -94,7 +96,7 @@ public final class Handlers implements Observer, AutoCloseable {
         switch (event) {
             case Event.EntryWritten written -> entry(written.entry());
             case Event.EntryApplied applied -> entry(applied.entry());
-            case Event.MemberChanged changed when !wanted().isEmpty() -> member(changed);
+            case Event.MemberChanged changed when !configured().isEmpty() -> member(changed);
             case TreeEvent.Elected(int level, long _, ElectionEvent election) when level == 0 -> elected(election);
             default -> {}
         }
@@ -102,15 +104,15 @@ public final class Handlers implements Observer, AutoCloseable {
 
     private void member(Event.MemberChanged changed) {
         Status before = changed.before();
-        Occasion on = before == null ? metOrJoined(changed.member()) : changed(before, changed.member());
+        Occasion on = before == null ? firstSeen(changed.member()) : changed(before, changed.member());
         if (on != null) {
-            wake(Occurrence.of(on, changed.member()));
+            trigger(Occurrence.of(on, changed.member()));
         }
     }
 
-    /** Returns null for a member that was there before this agent. */
-    private @Nullable Occasion metOrJoined(Member member) {
-        boolean joined = readyNanos != null && System.nanoTime() - readyNanos > MEETING_NANOS;
+    /** Returns null for a member that was in the swarm before this agent. */
+    private @Nullable Occasion firstSeen(Member member) {
+        boolean joined = readyNanos != null && System.nanoTime() - readyNanos > INITIAL_SYNC_NANOS;
         return joined && member.status() == Status.ALIVE ? Occasion.MEMBER_JOINED : null;
     }
 
@@ -135,97 +137,97 @@ public final class Handlers implements Observer, AutoCloseable {
         }
     }
 
-    /** @param id of the leader; null for this agent */
+    /** @param id the leader's id; null for this agent */
     private void leader(long term, @Nullable Long id) {
-        Node known = node;
-        if (known == null) {
+        Node running = node;
+        if (running == null) {
             return;
         }
-        long now = id == null ? known.self().id() : id;
+        long now = id == null ? running.self().id() : id;
         if (now == leader) {
-            return; // the same leader in another term is no change
+            return; // a re-election is not a change of leader
         }
         leader = now;
-        Member member = known.view().roster().find(now);
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("leader", member == null ? "" : member.name());
-        facts.put("leaderId", HexFormat.of().toHexDigits(now));
-        facts.put("term", Long.toString(term));
-        facts.put("leads", Boolean.toString(id == null));
-        wake(Occurrence.of(Occasion.LEADER_CHANGED, facts));
+        Member member = running.view().roster().find(now);
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("leader", member == null ? "" : member.name());
+        fields.put("leaderId", HexFormat.of().toHexDigits(now));
+        fields.put("term", Long.toString(term));
+        fields.put("leads", Boolean.toString(id == null));
+        trigger(Occurrence.of(Occasion.LEADER_CHANGED, fields));
     }
 
-    private void trouble(Troubles.Report report, boolean begins) {
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("trouble", report.trouble().name().toLowerCase(Locale.ROOT));
-        facts.put("reason", report.reason());
-        wake(Occurrence.of(begins ? Occasion.TROUBLE : Occasion.TROUBLE_ENDED, facts));
+    private void trouble(Troubles.Report report, boolean raised) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("trouble", report.trouble().name().toLowerCase(Locale.ROOT));
+        fields.put("reason", report.reason());
+        trigger(Occurrence.of(raised ? Occasion.TROUBLE : Occasion.TROUBLE_ENDED, fields));
     }
 
     private void pattern(Pattern pattern) {
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("pattern", pattern.kind().word());
-        facts.put("subject", pattern.subject());
-        facts.put("agents", Integer.toString(pattern.agents()));
-        wake(Occurrence.of(Occasion.PATTERN, facts));
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("pattern", pattern.kind().word());
+        fields.put("subject", pattern.subject());
+        fields.put("agents", Integer.toString(pattern.agents()));
+        trigger(Occurrence.of(Occasion.PATTERN, fields));
     }
 
     private void entry(Entry entry) {
         EventInbox events = inbox;
         SwarmEvent event = events == null ? null : events.read(entry);
-        Node known = node;
-        if (event == null || known == null) {
+        Node running = node;
+        if (event == null || running == null) {
             return;
         }
         Inquiry inquiry = event.inquiry();
         if (inquiry == null) {
-            wake(new Occurrence(Occasion.EVENT, event.name(), facts(event, entry)));
-        } else if (inquiry.asks(known.self().id())) {
-            answer(known, inquiry, new Occurrence(Occasion.QUERY, event.name(), facts(event, entry)));
+            trigger(new Occurrence(Occasion.EVENT, event.name(), fields(event, entry)));
+        } else if (inquiry.asks(running.self().id())) {
+            answer(running, inquiry, new Occurrence(Occasion.QUERY, event.name(), fields(event, entry)));
         }
     }
 
-    private void answer(Node known, Inquiry inquiry, Occurrence query) {
-        if (wanted().stream().anyMatch(query::wakes)) {
-            wake(query, output -> known.inquiries().answer(known, inquiry, output));
+    private void answer(Node running, Inquiry inquiry, Occurrence query) {
+        if (configured().stream().anyMatch(query::matches)) {
+            trigger(query, output -> running.inquiries().answer(running, inquiry, output));
             return;
         }
-        // what the answer needs may have to be loaded first, and the loop must not wait for that
+        // a built-in response may have to load classes, which must not block the event loop
         var _ = Thread.startVirtualThread(() -> {
-            String answer = answers.to(query.name());
+            String answer = builtIn.respond(query.name());
             if (answer != null) {
-                known.inquiries().answer(known, inquiry, answer.getBytes(StandardCharsets.UTF_8));
+                running.inquiries().answer(running, inquiry, answer.getBytes(StandardCharsets.UTF_8));
             }
         });
     }
 
-    private static Map<String, String> facts(SwarmEvent event, Entry entry) {
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("name", event.name());
-        facts.put("owner", HexFormat.of().toHexDigits(entry.owner()));
-        facts.put(Occurrence.PAYLOAD, new String(event.payload().toArray(), StandardCharsets.UTF_8));
-        return facts;
+    private static Map<String, String> fields(SwarmEvent event, Entry entry) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("name", event.name());
+        fields.put("owner", HexFormat.of().toHexDigits(entry.owner()));
+        fields.put(Occurrence.PAYLOAD, new String(event.payload().toArray(), StandardCharsets.UTF_8));
+        return fields;
     }
 
-    private void wake(Occurrence occurrence) {
-        wake(occurrence, output -> {});
+    private void trigger(Occurrence occurrence) {
+        trigger(occurrence, output -> {});
     }
 
-    private synchronized void wake(Occurrence occurrence, Consumer<byte[]> answer) {
-        List<HandlerSpec> now = wanted();
-        List<Lane> lanes = now.stream().map(Lane::of).toList();
-        if (!lanes.containsAll(queues.keySet())) { // the configuration has changed
+    private synchronized void trigger(Occurrence occurrence, Consumer<byte[]> answer) {
+        List<HandlerSpec> now = configured();
+        List<QueueKey> keys = now.stream().map(QueueKey::of).toList();
+        if (!keys.containsAll(queues.keySet())) { // the configuration was reloaded
             queues.entrySet().removeIf(queue -> {
-                boolean ends = !lanes.contains(queue.getKey());
-                if (ends) {
+                boolean removed = !keys.contains(queue.getKey());
+                if (removed) {
                     queue.getValue().close();
                 }
-                return ends;
+                return removed;
             });
         }
         for (HandlerSpec handler : now) {
-            if (!closed && occurrence.wakes(handler)) {
-                queues.computeIfAbsent(Lane.of(handler), _ -> new HandlerQueue(runs))
+            if (!closed && occurrence.matches(handler)) {
+                queues.computeIfAbsent(QueueKey.of(handler), _ -> new HandlerQueue(runs))
                         .add(handler, occurrence, answer);
             }
         }

@@ -14,50 +14,50 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Something that happened, as a command learns of it: short facts as variables of its environment, and all of them as one
- * object of JSON on its standard input.
+ * The input of a handler run. The command receives the short fields as environment variables, and all fields as a JSON
+ * object on its standard input.
  *
- * @param name of the event or query; empty for everything else
- * @param facts in their order
+ * @param name the name of the event or query; otherwise empty
+ * @param fields in output order
  */
-record Occurrence(Occasion on, String name, Map<String, String> facts) {
-    /** The field with what users sent. It may have any characters and be long, so it is in no variable. */
+record Occurrence(Occasion on, String name, Map<String, String> fields) {
+    /** The user-supplied field. It may be long and contain any character, so it is not exported as a variable. */
     static final String PAYLOAD = "payload";
 
     private static final String PREFIX = "MURMUR_";
 
-    static Occurrence of(Occasion on, Map<String, String> facts) {
-        return new Occurrence(on, "", facts);
+    static Occurrence of(Occasion on, Map<String, String> fields) {
+        return new Occurrence(on, "", fields);
     }
 
-    /** Returns what happened to a member. */
+    /** Describes a membership change. */
     static Occurrence of(Occasion on, Member member) {
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("member", member.name());
-        facts.put("memberId", HexFormat.of().toHexDigits(member.id()));
-        facts.put("memberAddress", Addresses.text(member.address()));
-        facts.put("memberZone", member.zone().label());
-        return of(on, facts);
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("member", member.name());
+        fields.put("memberId", HexFormat.of().toHexDigits(member.id()));
+        fields.put("memberAddress", Addresses.text(member.address()));
+        fields.put("memberZone", member.zone().label());
+        return of(on, fields);
     }
 
-    boolean wakes(HandlerSpec handler) {
+    boolean matches(HandlerSpec handler) {
         return handler.on() == on && (handler.name().isEmpty() || handler.name().equals(name));
     }
 
-    /** Replaces the variables of the agent's own settings, which hold keys and tokens, by those of the occurrence. */
-    void tell(Map<String, String> environment) {
+    /** Replaces the agent's own {@code MURMUR_} variables, which may contain keys and tokens, with the fields. */
+    void exportTo(Map<String, String> environment) {
         environment.keySet().removeIf(variable -> variable.startsWith(PREFIX));
         environment.put(PREFIX + "ON", on.word());
-        facts.forEach((fact, value) -> {
-            if (!fact.equals(PAYLOAD) && value.indexOf('\0') < 0) {
-                environment.put(variable(fact), value);
+        fields.forEach((field, value) -> {
+            if (!field.equals(PAYLOAD) && value.indexOf('\0') < 0) {
+                environment.put(variable(field), value);
             }
         });
     }
 
-    /** Returns the variable of a fact: {@code memberId} has {@code MURMUR_MEMBER_ID}. */
-    static String variable(String fact) {
-        return PREFIX + fact.replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
+    /** Returns the variable name for a field: {@code memberId} becomes {@code MURMUR_MEMBER_ID}. */
+    static String variable(String field) {
+        return PREFIX + field.replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
     }
 
     String json() {
@@ -65,12 +65,12 @@ record Occurrence(Occasion on, String name, Map<String, String> facts) {
         try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
             json.writeStartObject();
             json.writeStringField("on", on.word());
-            for (Map.Entry<String, String> fact : facts.entrySet()) {
-                json.writeStringField(fact.getKey(), fact.getValue());
+            for (Map.Entry<String, String> field : fields.entrySet()) {
+                json.writeStringField(field.getKey(), field.getValue());
             }
             json.writeEndObject();
         } catch (IOException e) {
-            throw new IllegalStateException("a text can be written", e);
+            throw new IllegalStateException("writing to a string cannot fail", e);
         }
         return text.toString();
     }

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.event;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.Inquiry;
 import io.murmur.protocol.roster.Member;
@@ -19,50 +18,49 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.TagRoutes;
 import io.murmur.sidecar.swarm.Counts;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks queries in the agent's name, and waits for the answers. */
+/** Sends queries from this agent and collects the responses. */
 final class QueryRequests {
-    static final Parameter WITHIN = new Parameter(
-            "within", false, "How long to wait for answers, such as `500ms`. At most `1m`.", Parameter.Text.ANY, "2s");
+    static final Parameter WITHIN = Parameter.duration("within", "How long to wait for responses, such as `500ms`. At most `1m`.", Duration.ofMillis(1), Duration.ofMinutes(1), "2s");
 
-    /** The most agents that are asked. In a larger swarm a share of them is, so that the answers do not flood this agent. */
-    private static final int ASKED_MAX = 1_000;
+    /** A larger swarm is sampled down to about this many agents, so that the responses do not flood this one. */
+    private static final int RESPONDERS_MAX = 1_000;
 
-    private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1m");
 
     private final Node node;
-    private final EventRequests posting;
+    private final EventRequests events;
     private final Counts counts;
     private final Audience.Tags tags;
     private final SecureRandom random = new SecureRandom();
 
-    QueryRequests(Node node, EventRequests posting, Counts counts, Audience.Tags tags) {
+    QueryRequests(Node node, EventRequests events, Counts counts, Audience.Tags tags) {
         this.tags = tags;
         this.node = node;
-        this.posting = posting;
+        this.events = events;
         this.counts = counts;
     }
 
-    ApiResponse ask(ApiRequest request) throws ApiException {
-        int withinMillis = within(String.valueOf(request.text(WITHIN)));
+    ApiResponse query(ApiRequest request) throws ApiException {
+        int withinMillis = (int) request.duration(WITHIN).toMillis();
         Audience audience = TagRoutes.audience(request);
         List<Member> known = known(audience);
         int live = node.config().hierarchical() ? counts.count(null).live() : known.size();
-        int oneOf = Math.max(1, Math.ceilDiv(live, ASKED_MAX));
+        int oneOf = Math.max(1, Math.ceilDiv(live, RESPONDERS_MAX));
         Inquiry inquiry = new Inquiry(node.self().address(), random.nextLong(), withinMillis, oneOf);
         List<Member> asked =
                 known.stream().filter(member -> inquiry.asks(member.id())).toList();
-        // the members of other groups are not known here, so nobody can tell when the last of them has answered
-        Integer number = !node.config().hierarchical()
+        // members of other groups are unknown here, so the number of responses may be too
+        Integer expected = !node.config().hierarchical()
                 ? Integer.valueOf(asked.size())
                 : audience.equals(Audience.ALL) && oneOf == 1 ? Integer.valueOf(live) : null;
-        try (Inquiries.Gathering gathering = gather(inquiry, number)) {
-            posting.send(request, audience, inquiry);
-            return ApiResponse.json(200, document(EventRequests.name(request), number, gathering.await(node, asked)));
+        try (Inquiries.Gathering gathering = gather(inquiry, expected)) {
+            events.send(request, audience, inquiry);
+            return ApiResponse.json(200, document(EventRequests.name(request), expected, gathering.await(node, asked)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
@@ -77,19 +75,7 @@ final class QueryRequests {
         }
     }
 
-    private static int within(String text) throws ApiException {
-        try {
-            ConfigDuration within = ConfigDuration.parse(text);
-            if (within.nanos() >= 1_000_000 && within.nanos() <= WITHIN_MAX.nanos()) {
-                return (int) (within.nanos() / 1_000_000);
-            }
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            // refused below
-        }
-        throw new ApiException(Problem.badRequest("within must be a time such as 500ms, from 1ms to " + WITHIN_MAX));
-    }
-
-    /** Returns the live members of this agent's group that a query is for. */
+    /** Returns the live members of this agent's group that match the audience. */
     private List<Member> known(Audience audience) {
         List<Member> known = new ArrayList<>();
         node.view().roster().forEach(member -> {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Commands that print too much, never end, or leave something behind. */
+/** Commands that print too much, hang, or leave processes behind. */
 @NullMarked
 @Timeout(30)
 class CommandRunTest {
@@ -24,30 +24,30 @@ class CommandRunTest {
     }
 
     @Test
-    void theOutputIsCut() throws Exception {
+    void outputIsTruncated() throws Exception {
         CommandRun.Result result = run("20s", "sh", "-c", "head -c 1000000 /dev/zero; echo oh >&2; exit 3");
         assertEquals(3, result.code());
-        assertEquals(KeptOutput.BYTES_MAX, result.output().length());
+        assertEquals(CapturedOutput.BYTES_MAX, result.output().length());
         assertEquals("oh\n", new String(result.errors().toArray(), StandardCharsets.UTF_8));
     }
 
     @Test
-    void aCommandThatNeverEndsIsStopped() throws Exception {
+    void aHangingCommandTimesOut() throws Exception {
         CommandRun.Result result = run("200ms", "sh", "-c", "echo before; sleep 1000");
-        assertTrue(result.late());
+        assertTrue(result.timedOut());
         assertEquals("before\n", new String(result.output().toArray(), StandardCharsets.UTF_8));
     }
 
     @Test
-    void aLateCommandIsKilledWithItsBackgroundProcesses() throws Exception {
+    void aTimeoutKillsBackgroundProcessesToo() throws Exception {
         CommandRun.Result result = run("1s", "sh", "-c", "(sleep 300 & echo $!); sleep 300");
-        assertTrue(result.late());
+        assertTrue(result.timedOut());
         assertTrue(result.output().length() > 0);
         Processes.awaitEnd(new String(result.output().toArray(), StandardCharsets.UTF_8));
     }
 
     @Test
-    void nobodyWaitsForWhatACommandLeavesRunning() throws Exception {
+    void aRunDoesNotWaitForBackgroundProcesses() throws Exception {
         CommandRun.Result result = run("20s", "sh", "-c", "sleep 60 & echo $!");
         assertEquals(0, result.code());
         long left = Long.parseLong(new String(result.output().toArray(), StandardCharsets.UTF_8).strip());

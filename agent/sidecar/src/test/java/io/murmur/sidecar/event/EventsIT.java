@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Events from one agent to the others, through their APIs. */
+/** Events and queries between agents, through their APIs. */
 @Timeout(60)
 class EventsIT {
     private final TestSwarm swarm = new TestSwarm();
@@ -58,7 +58,7 @@ class EventsIT {
     }
 
     @Test
-    void anEventReachesAllThatItIsForOnceAndNobodyThatComesLater() throws Exception {
+    void anEventReachesItsAudienceOnceAndNoLaterJoiner() throws Exception {
         Requests ada = Requests.to(swarm.agents().get(0));
         Requests ben = Requests.to(swarm.agents().get(1));
         try (Events atAda = ada.events("/v1/events", null);
@@ -87,7 +87,7 @@ class EventsIT {
     }
 
     @Test
-    void anAgentThatTellsTooMuchIsToldToWait() throws Exception {
+    void eventsAreRateLimited() throws Exception {
         Requests api = Requests.to(swarm.agents().getFirst());
         int sent = 0;
         HttpResponse<String> response = send(api, "flood", "0");
@@ -100,7 +100,7 @@ class EventsIT {
     }
 
     @Test
-    void aQueryGathersTheAnswersOfAllThatAreAsked() throws Exception {
+    void aQueryCollectsAResponseFromEachTargetedAgent() throws Exception {
         Requests ada = Requests.to(swarm.agents().get(0));
         HttpResponse<String> all =
                 ada.send(ada.request("/v1/queries/version?within=20s").POST(BodyPublishers.noBody()));
@@ -134,14 +134,14 @@ class EventsIT {
         "400, bad-request, a?zone=x//y, labels between slashes",
         "400, bad-request, a?role=worker, unknown parameter",
     })
-    void badRequestsAreRefusedInOneLine(int status, String kind, String path, String words) throws Exception {
+    void invalidRequestsAreRejectedWithAReason(int status, String kind, String path, String detail) throws Exception {
         Problem problem = assertProblem(status, send(Requests.to(swarm.agents().getFirst()), path, "x"));
         assertEquals("urn:murmur:problem:" + kind, problem.type());
-        assertTrue(problem.detail().contains(words), problem.detail());
+        assertTrue(problem.detail().contains(detail), problem.detail());
     }
 
     @Test
-    void aPayloadHasItsBounds() throws Exception {
+    void aPayloadIsLimitedTo512Bytes() throws Exception {
         Requests api = Requests.to(swarm.agents().getFirst());
         assertEquals(200, send(api, "full", "x".repeat(512)).statusCode());
         assertTrue(assertProblem(413, send(api, "fuller", "x".repeat(513)))

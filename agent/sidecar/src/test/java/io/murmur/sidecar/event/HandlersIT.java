@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigReader;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.SwarmEvent;
@@ -14,7 +13,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
 import java.io.IOException;
@@ -26,41 +24,38 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import io.murmur.sidecar.testing.TestSwarm;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that real agents run when something happens. */
+/** Handlers on real agents. */
 @NullMarked
 @Timeout(60)
 class HandlersIT {
-    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
+    private final TestSwarm swarm = new TestSwarm();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path script(String name, String... lines) throws IOException {
-        Path script = folder.resolve(name);
+        Path script = directory.resolve(name);
         Files.writeString(script, "#!/bin/sh\n" + String.join("\n", lines) + "\n");
         return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     }
 
-    private Sidecar start(String name, List<Sidecar> others, String handlers) throws Exception {
-        String seed = others.isEmpty()
-                ? ""
-                : "127.0.0.1:" + others.getFirst().node().self().address().port();
-        String yaml = """
-                agent: {name: %s, bind: "127.0.0.1:0", join: [%s]}
-                api: {enabled: false}
-                events: {handlers: [%s]}
-                """.formatted(name, seed, handlers);
-        return Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of());
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    private Sidecar start(String name, String handlers) {
+        return swarm.start("{agent: {name: %s}, api: {enabled: false}, events: {handlers: [%s]}}".formatted(name, handlers));
     }
 
     private static void send(Node node, String name, String payload) {
@@ -76,69 +71,64 @@ class HandlersIT {
     }
 
     @Test
-    void aCommandLearnsWhatHappenedAndNoTextBecomesAPartOfIt() throws Exception {
-        Path told = folder.resolve("told");
+    void aCommandReceivesTheEventWithoutShellExpansion() throws Exception {
+        Path output = directory.resolve("output");
         Path script = script(
-                "tell",
-                "(env | grep ^MURMUR_ | sort; echo \"$1\"; cat; echo) >> " + told + ".part",
-                "mv " + told + ".part " + told);
-        String handlers = "{on: event, name: deploy, run: [%s, '$(touch %s/harm)']}".formatted(script, folder);
-        try (Sidecar ada = start("ada", List.of(), "");
-                Sidecar ben = start("ben", List.of(ada), handlers)) {
-            Eventually.until(() -> ben.node().view().roster().live() >= 2
-                    && ada.node().view().roster().live() >= 2);
+                "handler",
+                "(env | grep ^MURMUR_ | sort; echo \"$1\"; cat; echo) >> " + output + ".part",
+                "mv " + output + ".part " + output);
+        String handlers = "{on: event, name: deploy, run: [%s, '$(touch %s/harm)']}".formatted(script, directory);
+        Sidecar ada = start("ada", "");
+start("ben", handlers);
+swarm.awaitMembers();
             send(ada.node(), "other", "");
-            String harm = "'; touch " + folder + "/harm; $(touch " + folder + "/harm) \"\n";
+            String harm = "'; touch " + directory + "/harm; $(touch " + directory + "/harm) \"\n";
             send(ada.node(), "deploy", harm);
             List<String> lines =
-                    await(told, text -> text.endsWith("}\n")).lines().toList();
+                    await(output, text -> text.endsWith("}\n")).lines().toList();
             String owner = HexFormat.of().toHexDigits(ada.node().self().id());
             assertEquals(
                     List.of(
                             "MURMUR_NAME=deploy",
                             "MURMUR_ON=event",
                             "MURMUR_OWNER=" + owner,
-                            "$(touch " + folder + "/harm)"),
+                            "$(touch " + directory + "/harm)"),
                     lines.subList(0, 4));
             assertTrue(lines.get(4).contains("\"payload\":\"'; touch "), lines.get(4));
             assertEquals(5, lines.size());
-            assertFalse(Files.exists(folder.resolve("harm")));
-        }
+            assertFalse(Files.exists(directory.resolve("harm")));
     }
 
     @Test
-    void membersAndTroublesWakeTheirHandlers() throws Exception {
-        Path told = folder.resolve("told");
+    void membersAndTroublesTriggerHandlersInOrder() throws Exception {
+        Path output = directory.resolve("output");
         Path script = script(
-                "tell",
+                "handler",
                 "[ $MURMUR_ON != trouble ] || sleep 0.2",
-                "echo \"$MURMUR_ON $MURMUR_MEMBER$MURMUR_TROUBLE\" >> " + told);
+                "echo \"$MURMUR_ON $MURMUR_MEMBER$MURMUR_TROUBLE\" >> " + output);
         String handlers = List.of("member-left", "trouble", "trouble-ended").stream()
                 .map(on -> "{on: %s, run: [%s]}".formatted(on, script))
                 .reduce((one, other) -> one + ", " + other)
                 .orElseThrow();
-        try (Sidecar ada = start("ada", List.of(), handlers)) {
-            Sidecar ben = start("ben", List.of(ada), "");
-            Eventually.until(() -> ada.node().view().roster().live() >= 2
-                    && ben.node().view().roster().live() >= 2);
-            ben.leave();
-            await(told, text -> text.equals("member-left ben\n"));
+        Sidecar ada = start("ada", handlers);
+Sidecar ben = start("ben", "");
+swarm.awaitMembers();
+swarm.leave(ben);
+            await(output, text -> text.equals("member-left ben\n"));
             ada.node().troubles().begin(Trouble.MEMORY, "full");
 
             ada.node().troubles().end(Trouble.MEMORY, "not full");
             assertEquals(
                     "member-left ben\ntrouble memory\ntrouble-ended memory\n",
-                    await(told, text -> text.lines().count() == 3),
-                    "one script hears of things in their order");
-        }
+                    await(output, text -> text.lines().count() == 3),
+                    "a shared command runs in the order of the changes");
     }
 
     @Test
-    void aFounderTellsItsHandlerThatItLeadsAndMetricsCountWhatFails() throws Exception {
+    void aFounderRunsItsLeaderHandlerAndFailuresAreCounted() throws Exception {
         int port = Ports.free(1).getFirst();
         String yaml = """
                 swarm: {topology: hierarchical}
-                agent: {bind: "127.0.0.1:0"}
                 api: {enabled: false}
                 dns: {bind: "127.0.0.1:0"}
                 telemetry: {prometheus: "127.0.0.1:%d"}
@@ -147,8 +137,8 @@ class HandlersIT {
                 """.formatted(port);
         HttpRequest scrape = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
                 .build();
-        try (Sidecar _ = Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of());
-                HttpClient http = HttpClient.newHttpClient()) {
+        swarm.start(yaml);
+try (HttpClient http = HttpClient.newHttpClient()) {
             for (String series : List.of(
                     "murmur_handler_runs_total.*failed.* 1.0",
                     "murmur_service_instances.*unhealthy.* 1.0",

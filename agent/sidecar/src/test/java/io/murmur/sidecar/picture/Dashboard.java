@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A dashboard in Grafana's JSON, drawn with what a data source says. */
+/** Renders a Grafana dashboard from a data source. */
 final class Dashboard {
     private static final double MARGIN = 8;
     private static final double HEAD = 34;
     private static final double COLUMN = (Picture.WIDTH - 2 * MARGIN) / 24;
 
-    /** One unit of a panel's height. */
+    /** The height of one grid row. */
     private static final double ROW = 25;
 
     private final JsonNode json;
@@ -41,7 +41,7 @@ final class Dashboard {
         return picture;
     }
 
-    /** All of them: those of a closed row are below it. */
+    /** Returns all panels, including those nested in collapsed rows. */
     private List<JsonNode> panels() {
         List<JsonNode> panels = new ArrayList<>();
         for (JsonNode panel : json.path("panels")) {
@@ -53,11 +53,11 @@ final class Dashboard {
 
     private static void draw(Picture picture, JsonNode panel, DataSource source, Variables variables, Span span)
             throws InterruptedException {
-        JsonNode place = panel.path("gridPos");
-        double x = MARGIN + place.path("x").asDouble() * COLUMN;
-        double y = HEAD + place.path("y").asDouble() * ROW;
-        double width = place.path("w").asDouble() * COLUMN;
-        double height = place.path("h").asDouble() * ROW;
+        JsonNode position = panel.path("gridPos");
+        double x = MARGIN + position.path("x").asDouble() * COLUMN;
+        double y = HEAD + position.path("y").asDouble() * ROW;
+        double width = position.path("w").asDouble() * COLUMN;
+        double height = position.path("h").asDouble() * ROW;
         String title = variables.in(panel.path("title").asText());
         picture.reach(y + height + MARGIN);
         if (panel.path("type").asText().equals("row")) {
@@ -68,33 +68,33 @@ final class Dashboard {
         picture.fill(frame, Palette.PANEL, 1);
         picture.stroke(frame, Palette.EDGE, 1);
         picture.bold(x + 9, y + 17, Picture.fitted(title, 12.5, width - 18), 11.5, Palette.TEXT, Anchor.START);
-        Rectangle2D room = new Rectangle2D.Double(x + 9, y + 24, width - 18, height - 32);
+        Rectangle2D bounds = new Rectangle2D.Double(x + 9, y + 24, width - 18, height - 32);
         try {
-            draw(picture, span, panel, source.ask(panel, variables), room);
+            draw(picture, span, panel, source.query(panel, variables), bounds);
         } catch (IOException e) {
-            note(picture, room, "Error: " + e.getMessage(), Palette.named("red"));
+            note(picture, bounds, "Error: " + e.getMessage(), Palette.named("red"));
         }
     }
 
-    private static void draw(Picture picture, Span span, JsonNode panel, List<Series> all, Rectangle2D room) {
+    private static void draw(Picture picture, Span span, JsonNode panel, List<Series> all, Rectangle2D bounds) {
         String kind = panel.path("type").asText();
         if (all.isEmpty() && !kind.equals("text")) {
             String none = panel.at("/fieldConfig/defaults/noValue").asText("No data");
-            note(picture, room, none, Palette.FAINT);
+            note(picture, bounds, none, Palette.FAINT);
             return;
         }
         switch (kind) {
-            case "timeseries" -> Lines.draw(picture, span, panel, all, room);
-            case "stat" -> Figures.draw(picture, span, panel, all, room);
-            case "state-timeline" -> States.draw(picture, span, panel, all, room);
-            case "table" -> Table.draw(picture, panel, all, room);
-            case "text" -> note(picture, room, panel.at("/options/content").asText(), Palette.TEXT);
-            default -> note(picture, room, "A panel of the kind " + kind + " is not drawn", Palette.named("red"));
+            case "timeseries" -> Lines.draw(picture, span, panel, all, bounds);
+            case "stat" -> Figures.draw(picture, span, panel, all, bounds);
+            case "state-timeline" -> States.draw(picture, span, panel, all, bounds);
+            case "table" -> Table.draw(picture, panel, all, bounds);
+            case "text" -> note(picture, bounds, panel.at("/options/content").asText(), Palette.TEXT);
+            default -> note(picture, bounds, "A panel of the kind " + kind + " is not drawn", Palette.named("red"));
         }
     }
 
-    private static void note(Picture picture, Rectangle2D room, String text, String colour) {
-        String fitted = Picture.fitted(text, 12, room.getWidth());
-        picture.text(room.getCenterX(), room.getCenterY() + 4, fitted, 12, colour, Anchor.MIDDLE);
+    private static void note(Picture picture, Rectangle2D bounds, String text, String colour) {
+        String fitted = Picture.fitted(text, 12, bounds.getWidth());
+        picture.text(bounds.getCenterX(), bounds.getCenterY() + 4, fitted, 12, colour, Anchor.MIDDLE);
     }
 }

@@ -15,31 +15,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A running Prometheus that answers the queries of panels. */
+/** Runs the queries of panels against a Prometheus server. */
 final class DataSource {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final String address;
     private final Span span;
 
-    /** The address is like {@code http://127.0.0.1:9090}. */
+    /** @param address such as {@code http://127.0.0.1:9090} */
     DataSource(String address, Span span) {
         this.address = address;
         this.span = span;
     }
 
-    /** All that a panel's queries give. */
-    List<Series> ask(JsonNode panel, Variables variables) throws IOException, InterruptedException {
+    /** Returns the series of all visible queries of a panel. */
+    List<Series> query(JsonNode panel, Variables variables) throws IOException, InterruptedException {
         List<Series> all = new ArrayList<>();
         for (JsonNode target : panel.path("targets")) {
             if (!target.path("hide").asBoolean()) {
-                all.addAll(ask(target, variables.in(target.path("expr").asText()), variables));
+                all.addAll(query(target, variables.in(target.path("expr").asText()), variables));
             }
         }
         return all;
     }
 
-    private List<Series> ask(JsonNode target, String query, Variables variables)
+    private List<Series> query(JsonNode target, String query, Variables variables)
             throws IOException, InterruptedException {
         boolean instant = target.path("instant").asBoolean();
         String path = instant
@@ -64,7 +64,7 @@ final class DataSource {
         return all;
     }
 
-    /** NaN is no value: Grafana leaves a gap. */
+    /** Skips NaN, which Grafana shows as a gap. */
     private static void add(List<Point> points, JsonNode point) {
         double value = Double.parseDouble(point.path(1).asText().replace("Inf", "Infinity"));
         if (!Double.isNaN(value)) {
@@ -74,11 +74,11 @@ final class DataSource {
 
     private JsonNode get(String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).build();
-        JsonNode answer = new ObjectMapper()
+        JsonNode response = new ObjectMapper()
                 .readTree(HTTP.send(request, BodyHandlers.ofString()).body());
-        if (!answer.path("status").asText().equals("success")) {
-            throw new IOException(answer.path("error").asText("no answer of Prometheus"));
+        if (!response.path("status").asText().equals("success")) {
+            throw new IOException(response.path("error").asText("invalid response from Prometheus"));
         }
-        return answer.at("/data/result");
+        return response.at("/data/result");
     }
 }

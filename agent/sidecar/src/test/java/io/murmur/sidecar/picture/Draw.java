@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Draws every dashboard of a folder from a running Prometheus, as SVG for documents and as PNG to look at.
+ * Renders every dashboard in a directory from a running Prometheus, as SVG and PNG.
  *
- * <p>Arguments: the address of Prometheus, the folder of the dashboards, the folder to write to and, if they are not 1800 and
- * 15, how many seconds to show and how far apart Prometheus's points are.
+ * <p>Arguments: the address of Prometheus, the dashboard directory, the output directory and, optionally, the time
+ * range (1800) and scrape interval (15) in seconds.
  */
 public final class Draw {
     private Draw() {}
@@ -22,15 +22,15 @@ public final class Draw {
         all(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]), new Span(now - seconds, now, scrape));
     }
 
-    static void all(String prometheus, Path dashboards, Path folder, Span span)
+    static void all(String prometheus, Path dashboards, Path output, Span span)
             throws IOException, InterruptedException {
-        Files.createDirectories(folder);
+        Files.createDirectories(output);
         DataSource source = new DataSource(prometheus, span);
         for (Path file : files(dashboards)) {
             Picture picture = Dashboard.read(file).draw(source, span);
             String name = file.getFileName().toString().replace(".json", "");
-            Files.writeString(folder.resolve(name + ".svg"), Svg.of(picture));
-            Png.write(picture, folder.resolve(name + ".png"));
+            Files.writeString(output.resolve(name + ".svg"), Svg.of(picture));
+            Png.write(picture, output.resolve(name + ".png"));
         }
     }
 

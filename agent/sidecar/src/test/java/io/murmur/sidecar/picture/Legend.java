@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** Names the series of a panel: a list below it, or a table with figures below or beside it. */
+/** Draws a panel's legend: a list below it, or a table of statistics below or beside it. */
 final class Legend {
     private static final double SIZE = 10;
     private static final double ROW = 14;
     private static final double COLUMN = 52;
 
-    /** Grafana gives a legend this much of the panel; the rest of it can be scrolled to. */
+    /** The maximum fraction of the panel's height. Grafana scrolls the rest. */
     private static final double SHARE = 0.35;
 
     private final Picture picture;
@@ -23,8 +23,8 @@ final class Legend {
     private final JsonNode options;
     private final List<String> figures = new ArrayList<>();
 
-    /** One name of a list. */
-    private record Place(String text, double x, int row) {}
+    /** A positioned list item. */
+    private record Item(String text, double x, int row) {}
 
     Legend(Picture picture, JsonNode panel, List<Series> all) {
         this.picture = picture;
@@ -34,30 +34,30 @@ final class Legend {
         options.path("calcs").forEach(figure -> figures.add(figure.asText()));
     }
 
-    /** Draws it, and returns what it leaves of the room. */
-    Rectangle2D draw(Rectangle2D room) {
+    /** Draws the legend and returns the remaining area. */
+    Rectangle2D draw(Rectangle2D bounds) {
         boolean hidden = !options.path("showLegend").asBoolean(true)
                 || options.path("displayMode").asText().equals("hidden");
         if (hidden || all.isEmpty()) {
-            return room;
+            return bounds;
         }
         boolean table = options.path("displayMode").asText().equals("table");
         if (options.path("placement").asText().equals("right")) {
-            double width = Math.min(room.getWidth() * 0.45, widest() + 24 + figures.size() * COLUMN);
-            double x = room.getMaxX() - width;
-            table(new Rectangle2D.Double(x, room.getY(), width, room.getHeight()), table);
-            return new Rectangle2D.Double(room.getX(), room.getY(), room.getWidth() - width - 8, room.getHeight());
+            double width = Math.min(bounds.getWidth() * 0.45, widest() + 24 + figures.size() * COLUMN);
+            double x = bounds.getMaxX() - width;
+            table(new Rectangle2D.Double(x, bounds.getY(), width, bounds.getHeight()), table);
+            return new Rectangle2D.Double(bounds.getX(), bounds.getY(), bounds.getWidth() - width - 8, bounds.getHeight());
         }
-        List<Place> places = places(room);
-        int rows = 1 + (table ? all.size() : places.getLast().row());
-        double height = Math.min(Math.floor(room.getHeight() * SHARE / ROW), rows) * ROW;
-        Rectangle2D place = new Rectangle2D.Double(room.getX(), room.getMaxY() - height, room.getWidth(), height);
+        List<Item> items = items(bounds);
+        int rows = 1 + (table ? all.size() : items.getLast().row());
+        double height = Math.min(Math.floor(bounds.getHeight() * SHARE / ROW), rows) * ROW;
+        Rectangle2D place = new Rectangle2D.Double(bounds.getX(), bounds.getMaxY() - height, bounds.getWidth(), height);
         if (table) {
             table(place, true);
         } else {
-            list(place, places);
+            list(place, items);
         }
-        return new Rectangle2D.Double(room.getX(), room.getY(), room.getWidth(), room.getHeight() - height - 4);
+        return new Rectangle2D.Double(bounds.getX(), bounds.getY(), bounds.getWidth(), bounds.getHeight() - height - 4);
     }
 
     private double widest() {
@@ -68,45 +68,45 @@ final class Legend {
     }
 
     private String name(Series series) {
-        return Look.of(panel, series.name(), series.query()).name().orElse(series.name());
+        return SeriesStyle.of(panel, series.name(), series.query()).name().orElse(series.name());
     }
 
     private String colour(int number) {
         Series series = all.get(number);
-        return Look.of(panel, series.name(), series.query()).colour(series.last(), number);
+        return SeriesStyle.of(panel, series.name(), series.query()).colour(series.last(), number);
     }
 
-    /** Where each name is in a list: one after the other, in as many rows as they need. */
-    private List<Place> places(Rectangle2D room) {
-        List<Place> places = new ArrayList<>();
+    /** Lays out the list items from left to right, wrapping into rows. */
+    private List<Item> items(Rectangle2D bounds) {
+        List<Item> items = new ArrayList<>();
         double x = 0;
         int row = 0;
         for (Series series : all) {
-            String text = Picture.fitted(entry(series), SIZE, room.getWidth() - 20);
+            String text = Picture.fitted(entry(series), SIZE, bounds.getWidth() - 20);
             double width = Picture.width(text, SIZE) + 28;
-            if (x > 0 && x + width - 10 > room.getWidth()) {
+            if (x > 0 && x + width - 10 > bounds.getWidth()) {
                 x = 0;
                 row++;
             }
-            places.add(new Place(text, x, row));
+            items.add(new Item(text, x, row));
             x += width;
         }
-        return places;
+        return items;
     }
 
-    private void list(Rectangle2D room, List<Place> places) {
+    private void list(Rectangle2D bounds, List<Item> items) {
         int drawn = 0;
-        for (Place place : places) {
-            if ((place.row() + 1) * ROW > room.getHeight() + 1) {
-                more(room, places.size() - drawn);
+        for (Item place : items) {
+            if ((place.row() + 1) * ROW > bounds.getHeight() + 1) {
+                more(bounds, items.size() - drawn);
                 return;
             }
-            entry(room.getX() + place.x(), room.getY() + place.row() * ROW, colour(drawn), place.text());
+            entry(bounds.getX() + place.x(), bounds.getY() + place.row() * ROW, colour(drawn), place.text());
             drawn++;
         }
     }
 
-    /** A name with its figures behind it, as in a list. */
+    /** Returns a list item's text: the name followed by its statistics. */
     private String entry(Series series) {
         StringBuilder text = new StringBuilder(name(series));
         figures.forEach(
@@ -119,17 +119,17 @@ final class Legend {
         picture.text(x + 16, y + 11, name, SIZE, Palette.TEXT, Anchor.START);
     }
 
-    /** Says above the last row how many names are missing. */
-    private void more(Rectangle2D room, int count) {
+    /** Overlays the last row with the number of omitted series. */
+    private void more(Rectangle2D bounds, int count) {
         String text = "▼ " + count + " more";
         double width = Picture.width(text, SIZE) + 10;
-        picture.box(new Rectangle2D.Double(room.getMaxX() - width, room.getMaxY() - ROW, width, ROW), Palette.PANEL);
-        picture.text(room.getMaxX(), room.getMaxY() - 3, text, SIZE, Palette.named("red"), Anchor.END);
+        picture.box(new Rectangle2D.Double(bounds.getMaxX() - width, bounds.getMaxY() - ROW, width, ROW), Palette.PANEL);
+        picture.text(bounds.getMaxX(), bounds.getMaxY() - 3, text, SIZE, Palette.named("red"), Anchor.END);
     }
 
-    private void table(Rectangle2D room, boolean titles) {
-        double y = room.getY();
-        double names = room.getMaxX() - figures.size() * COLUMN;
+    private void table(Rectangle2D bounds, boolean titles) {
+        double y = bounds.getY();
+        double names = bounds.getMaxX() - figures.size() * COLUMN;
         if (titles) {
             for (int i = 0; i < figures.size(); i++) {
                 double x = names + (i + 1) * COLUMN;
@@ -138,12 +138,12 @@ final class Legend {
             y += ROW;
         }
         for (int i = 0; i < all.size(); i++) {
-            if (y + ROW > room.getMaxY() + 1) {
-                more(room, all.size() - i);
+            if (y + ROW > bounds.getMaxY() + 1) {
+                more(bounds, all.size() - i);
                 return;
             }
             Series series = all.get(i);
-            entry(room.getX(), y, colour(i), Picture.fitted(name(series), SIZE, names - room.getX() - 20));
+            entry(bounds.getX(), y, colour(i), Picture.fitted(name(series), SIZE, names - bounds.getX() - 20));
             for (int k = 0; k < figures.size(); k++) {
                 double x = names + (k + 1) * COLUMN;
                 picture.text(x, y + 11, figure(series, figures.get(k)), SIZE, Palette.TEXT, Anchor.END);
@@ -160,10 +160,10 @@ final class Legend {
     }
 
     private String figure(Series series, String figure) {
-        return Look.of(panel, series.name(), series.query()).text(reduced(series, figure));
+        return SeriesStyle.of(panel, series.name(), series.query()).text(reduced(series, figure));
     }
 
-    /** One value of many. */
+    /** Reduces a series to one statistic. */
     static double reduced(Series series, String figure) {
         DoubleStream values = series.points().stream().mapToDouble(Point::value);
         return switch (figure) {

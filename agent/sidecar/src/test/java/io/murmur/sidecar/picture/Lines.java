@@ -8,7 +8,7 @@ import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 
-/** Draws a panel of the kind {@code timeseries}. */
+/** Draws a {@code timeseries} panel. */
 final class Lines {
     private static final double SIZE = 10;
     private static final List<Double> TIMES =
@@ -18,34 +18,34 @@ final class Lines {
     private final Span span;
     private final JsonNode panel;
     private final List<Series> all;
-    private final Look look;
+    private final SeriesStyle style;
 
     private Lines(Picture picture, Span span, JsonNode panel, List<Series> all) {
         this.picture = picture;
         this.span = span;
         this.panel = panel;
         this.all = all;
-        this.look = Look.of(panel, "", "");
+        this.style = SeriesStyle.of(panel, "", "");
     }
 
-    static void draw(Picture picture, Span span, JsonNode panel, List<Series> all, Rectangle2D room) {
-        new Lines(picture, span, panel, all).draw(room);
+    static void draw(Picture picture, Span span, JsonNode panel, List<Series> all, Rectangle2D bounds) {
+        new Lines(picture, span, panel, all).draw(bounds);
     }
 
-    private void draw(Rectangle2D room) {
-        Rectangle2D rest = new Legend(picture, panel, all).draw(room);
+    private void draw(Rectangle2D bounds) {
+        Rectangle2D rest = new Legend(picture, panel, all).draw(bounds);
         double bottom = rest.getMaxY() - 14;
         Scale values = values(bottom, rest.getY() + 4);
         List<Double> ticks =
-                values.ticks(24, Scale.round(look.config().path("unit").asText()));
+                values.ticks(24, Scale.round(style.config().path("unit").asText()));
         double left = rest.getX() + 8;
         for (double tick : ticks) {
-            left = Math.max(left, rest.getX() + 8 + Picture.width(look.number(tick), SIZE));
+            left = Math.max(left, rest.getX() + 8 + Picture.width(style.number(tick), SIZE));
         }
         for (double tick : ticks) {
             double y = values.at(tick);
             picture.line(left, y, rest.getMaxX(), y, Palette.GRID);
-            picture.text(left - 5, y + 3.5, look.number(tick), SIZE, Palette.FAINT, Anchor.END);
+            picture.text(left - 5, y + 3.5, style.number(tick), SIZE, Palette.FAINT, Anchor.END);
         }
         Scale times = new Scale(span.from(), span.to(), left, rest.getMaxX());
         hours(picture, times, values.end(), bottom);
@@ -66,16 +66,16 @@ final class Lines {
         }
         return high < low
                 ? new Scale(0, 1, bottom, top)
-                : Scale.ofValues(low, Math.min(high, Double.MAX_VALUE / 4), look, bottom, top);
+                : Scale.ofValues(low, Math.min(high, Double.MAX_VALUE / 4), style, bottom, top);
     }
 
-    /** The axis of time, in UTC. */
+    /** Draws the time axis, in UTC. */
     static void hours(Picture picture, Scale times, double top, double bottom) {
         List<Double> ticks = times.ticks(58, TIMES);
         boolean fine = ticks.stream().anyMatch(tick -> tick % 60 != 0);
         for (double tick : ticks) {
             double x = times.at(tick);
-            String text = Unit.moment(tick, fine ? "HH:mm:ss" : "HH:mm");
+            String text = Unit.time(tick, fine ? "HH:mm:ss" : "HH:mm");
             picture.line(x, top, x, bottom, Palette.GRID);
             double half = Picture.width(text, SIZE) / 2;
             if (x - half >= times.start() - 6 && x + half <= times.end() + 4) {
@@ -85,26 +85,26 @@ final class Lines {
     }
 
     private void thresholds(Scale times, Scale values) {
-        String style = look.custom("thresholdsStyle").path("mode").asText("off");
-        for (JsonNode step : look.thresholds()) {
+        String mode = style.custom("thresholdsStyle").path("mode").asText("off");
+        for (JsonNode step : style.thresholds()) {
             double from = step.path("value").asDouble(values.min());
-            if (style.equals("off") || from > values.max()) {
+            if (mode.equals("off") || from > values.max()) {
                 continue;
             }
             String colour = Palette.named(step.path("color").asText());
             double y = values.at(from);
-            if (style.contains("area")) {
+            if (mode.contains("area")) {
                 double width = times.end() - times.start();
                 picture.fill(new Rectangle2D.Double(times.start(), values.end(), width, y - values.end()), colour, 0.1);
             }
-            if (!style.equals("area") && step.path("value").isNumber()) {
+            if (!mode.equals("area") && step.path("value").isNumber()) {
                 picture.dash(times.start(), y, times.end(), y, colour);
             }
         }
     }
 
     private void draw(Series series, int number, Scale times, Scale values) {
-        Look its = Look.of(panel, series.name(), series.query());
+        SeriesStyle its = SeriesStyle.of(panel, series.name(), series.query());
         String colour = its.colour(series.last(), number);
         double gap = its.custom("spanNulls").asBoolean() ? Double.MAX_VALUE : 1.5 * span.step();
         Path2D line = new Path2D.Double();
@@ -128,7 +128,7 @@ final class Lines {
         }
     }
 
-    /** Whether a point lies between two of its own height: the line goes there anyway. */
+    /** Returns whether a point equals both neighbours, so that the path can skip it. */
     private static boolean level(List<Point> points, int i) {
         double value = points.get(i).value();
         return points.get(i - 1).value() == value && points.get(i + 1).value() == value;

@@ -6,14 +6,14 @@ import java.util.Map;
 
 /** The colours of Grafana's light theme. */
 final class Palette {
-    static final String GROUND = "#f4f5f5";
+    static final String BACKGROUND = "#f4f5f5";
     static final String PANEL = "#ffffff";
     static final String EDGE = "#dcdde0";
     static final String GRID = "#ebecee";
     static final String TEXT = "#24292e";
     static final String FAINT = "#6b7280";
 
-    /** What series get that have no colour of their own, in their order. */
+    /** The default series colours, in order. */
     private static final List<String> CLASSIC = List.of(
             "#7eb26d", "#eab839", "#6ed0e0", "#ef843c", "#e24d42", "#1f78c1", "#ba43a9", "#705da0", "#508642",
             "#cca300", "#447ebc", "#c15c17", "#890f02", "#0a437c", "#6d1f62", "#584477", "#b7dbab", "#f4d598",
@@ -37,7 +37,7 @@ final class Palette {
         return CLASSIC.get(number % CLASSIC.size());
     }
 
-    /** Of a colour's name or hexadecimal digits; its shades (`dark-red`) are all one. */
+    /** Resolves a colour name or hex code. Shades such as {@code dark-red} map to their base colour. */
     static String named(String name) {
         if (name.startsWith("#")) {
             return name;

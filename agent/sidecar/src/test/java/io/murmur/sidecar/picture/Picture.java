@@ -6,9 +6,8 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Shapes on a light ground, each above those before it. Lengths are pixels, colours are hexadecimal. */
+/** A list of shapes in painting order. Lengths are in pixels, and colours are hex codes. */
 final class Picture {
-    /** Of all pictures. */
     static final int WIDTH = 1000;
 
     private final List<Mark> marks = new ArrayList<>();
@@ -22,14 +21,14 @@ final class Picture {
     /** A filled shape. */
     record Fill(Shape shape, String colour, double opacity) implements Mark {}
 
-    /** A line along a shape. */
+    /** An outline. */
     record Stroke(Shape shape, String colour, double width, boolean dashed) implements Mark {}
 
-    /** Text in one line. */
+    /** A single line of text. */
     record Text(double x, double y, String text, double size, String colour, boolean bold, Anchor anchor)
             implements Mark {}
 
-    /** Which end of a text is at its place. */
+    /** The part of a text that is aligned with its position. */
     enum Anchor {
         START,
         MIDDLE,
@@ -44,7 +43,7 @@ final class Picture {
         return height;
     }
 
-    /** Makes the picture at least so high. */
+    /** Extends the picture down to at least {@code bottom}. */
     void reach(double bottom) {
         height = Math.max(height, bottom);
     }
@@ -77,10 +76,7 @@ final class Picture {
         marks.add(new Text(x, y, text, size, colour, true, anchor));
     }
 
-    /**
-     * How wide a text is, about: programs that show the picture have fonts of their own, and a machine without any can draw,
-     * too.
-     */
+    /** Estimates the width of a text. Viewers use their own fonts, and this machine may have none. */
     static double width(String text, double size) {
         double ems = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -96,13 +92,13 @@ final class Picture {
         return ems * size;
     }
 
-    /** The beginning of a text that fits, with dots where something is missing. */
-    static String fitted(String text, double size, double room) {
-        if (width(text, size) <= room) {
+    /** Truncates a text with an ellipsis to fit the width. */
+    static String fitted(String text, double size, double maxWidth) {
+        if (width(text, size) <= maxWidth) {
             return text;
         }
         String shorter = text;
-        while (!shorter.isEmpty() && width(shorter + "…", size) > room) {
+        while (!shorter.isEmpty() && width(shorter + "…", size) > maxWidth) {
             shorter = shorter.substring(0, shorter.length() - 1);
         }
         return shorter + "…";

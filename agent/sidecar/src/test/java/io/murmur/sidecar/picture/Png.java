@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import javax.imageio.ImageIO;
 
-/** Writes a picture as PNG, twice as fine. This needs a font on the machine. */
+/** Writes a picture as PNG at double resolution. Requires an installed font. */
 final class Png {
     private static final int SCALE = 2;
     private static final String FONT = "DejaVu Sans Condensed";
@@ -34,7 +34,7 @@ final class Png {
         graphics.setRenderingHint(RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
         graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
         graphics.scale(SCALE, SCALE);
-        graphics.setColor(Color.decode(Palette.GROUND));
+        graphics.setColor(Color.decode(Palette.BACKGROUND));
         graphics.fillRect(0, 0, Picture.WIDTH, height);
         picture.marks().forEach(new Png(graphics)::paint);
         graphics.dispose();

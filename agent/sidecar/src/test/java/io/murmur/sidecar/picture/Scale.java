@@ -3,15 +3,15 @@ package io.murmur.sidecar.picture;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An axis: which values it shows, and where. */
+/** Maps a range of values to a range of pixels. */
 record Scale(double min, double max, double start, double end) {
 
-    /** The axis of values, with the room that Grafana leaves above the highest. All zeros make an axis to 100. */
-    static Scale ofValues(double low, double high, Look look, double bottom, double top) {
-        double min = look.config().path("min").asDouble(Math.min(low, softly(look, "axisSoftMin", low)));
-        double max = Math.max(high, softly(look, "axisSoftMax", high));
-        if (look.config().path("max").isNumber()) {
-            return new Scale(min, look.config().path("max").asDouble(), bottom, top);
+    /** Returns a value axis with Grafana's headroom above the maximum. An all-zero series gets an axis up to 100. */
+    static Scale ofValues(double low, double high, SeriesStyle style, double bottom, double top) {
+        double min = style.config().path("min").asDouble(Math.min(low, softLimit(style, "axisSoftMin", low)));
+        double max = Math.max(high, softLimit(style, "axisSoftMax", high));
+        if (style.config().path("max").isNumber()) {
+            return new Scale(min, style.config().path("max").asDouble(), bottom, top);
         }
         double range = max - min;
         if (range < 1e-9) {
@@ -23,21 +23,21 @@ record Scale(double min, double max, double start, double end) {
         return new Scale(min, max, bottom, top);
     }
 
-    private static double softly(Look look, String name, double otherwise) {
-        return look.custom(name).asDouble(otherwise);
+    private static double softLimit(SeriesStyle style, String name, double otherwise) {
+        return style.custom(name).asDouble(otherwise);
     }
 
-    /** Where a value is; one beyond the axis is at its end. */
+    /** Returns the position of a value, clamped to the axis. */
     double at(double value) {
         double share = Math.clamp((value - min) / (max - min), 0, 1);
         return start + share * (end - start);
     }
 
-    /** Round values, as many as there is room for. */
+    /** Returns round tick values, at least {@code apart} pixels apart. */
     List<Double> ticks(double apart, List<Double> steps) {
-        double room = Math.max(1, Math.abs(end - start) / apart);
+        double ticksMax = Math.max(1, Math.abs(end - start) / apart);
         double step = steps.stream()
-                .filter(candidate -> (max - min) / candidate <= room)
+                .filter(candidate -> (max - min) / candidate <= ticksMax)
                 .findFirst()
                 .orElse(steps.getLast());
         List<Double> ticks = new ArrayList<>();
@@ -47,7 +47,7 @@ record Scale(double min, double max, double start, double end) {
         return ticks;
     }
 
-    /** What values of a unit go up by: bytes by powers of two. */
+    /** Returns the candidate tick steps for a unit. Bytes use powers of two. */
     static List<Double> round(String unit) {
         List<Double> steps = new ArrayList<>();
         if (unit.equals("bytes") || unit.equals("binBps")) {

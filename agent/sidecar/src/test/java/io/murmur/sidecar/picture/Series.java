@@ -7,15 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What Prometheus knows of one set of labels.
+ * A Prometheus time series.
  *
- * @param query the id of the query that asked, `A` for a panel's first
- * @param points in order of time; a time without a value has none
+ * @param query the id of the query that returned it, {@code A} for a panel's first
+ * @param points in time order, without missing samples
  */
 record Series(String query, String name, Map<String, String> labels, List<Point> points) {
     private static final Pattern LABEL = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
 
-    /** A value at a time, in seconds since 1970. */
+    /** A sample. The time is in seconds since the Unix epoch. */
     record Point(double at, double value) {}
 
     /** The last value, or NaN. */
@@ -23,7 +23,7 @@ record Series(String query, String name, Map<String, String> labels, List<Point>
         return points.isEmpty() ? Double.NaN : points.getLast().value();
     }
 
-    /** What a legend calls it: the format with labels in their places, or all labels where there is none. */
+    /** Expands a legend format with the labels. Without a format, lists all labels. */
     static String named(String format, Map<String, String> labels) {
         if (format.isEmpty() || format.equals("__auto")) {
             Map<String, String> rest = new TreeMap<>(labels);

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How the values of one series are shown: a panel's field configuration with the overrides for this series. */
-record Look(JsonNode config, String kind) {
+/** The display settings of one series: a panel's field configuration with the matching overrides applied. */
+record SeriesStyle(JsonNode config, String kind) {
     private static final String BASE = "green";
 
-    /** Of a column or series by its name; the query is the id of the one that it came from. */
-    static Look of(JsonNode panel, String name, String query) {
+    /** Resolves the settings of a series or column from its name and the id of its query. */
+    static SeriesStyle of(JsonNode panel, String name, String query) {
         ObjectNode config = panel.at("/fieldConfig/defaults").isObject()
                 ? panel.at("/fieldConfig/defaults").deepCopy()
                 : JsonNodeFactory.instance.objectNode();
@@ -23,7 +23,7 @@ record Look(JsonNode config, String kind) {
                 }
             }
         }
-        return new Look(config, panel.path("type").asText());
+        return new SeriesStyle(config, panel.path("type").asText());
     }
 
     private static void set(ObjectNode config, String path, JsonNode value) {
@@ -43,12 +43,12 @@ record Look(JsonNode config, String kind) {
         };
     }
 
-    /** What the series is called, if not by its legend. */
+    /** Returns the display name, if one overrides the legend. */
     Optional<String> name() {
         return Optional.ofNullable(config.path("displayName").textValue()).filter(name -> !name.isEmpty());
     }
 
-    /** A setting of this kind of panel. */
+    /** Returns a setting that is specific to the panel type. */
     JsonNode custom(String name) {
         return config.path("custom").path(name);
     }
@@ -60,16 +60,16 @@ record Look(JsonNode config, String kind) {
         return mapped(value, "text").orElseGet(() -> number(value));
     }
 
-    /** The value as an axis shows it. */
+    /** Formats a value for an axis. */
     String number(double value) {
         return Unit.text(
                 value, config.path("unit").asText(), config.path("decimals").asInt(-1));
     }
 
-    /** The colour of a value, where values have one, and otherwise that of the series with this number. */
+    /** Returns the colour for a value, or the palette colour of the series if values are not coloured. */
     String colour(double value, int series) {
         JsonNode colour = config.path("color");
-        // Without a word in the dashboard, lines take the palette and everything else its thresholds.
+        // by default, time series use the palette and other panels use thresholds
         String mode = colour.path("mode").asText(kind.equals("timeseries") ? "palette-classic" : "thresholds");
         return mapped(value, "color").map(Palette::named).orElseGet(() -> switch (mode) {
             case "fixed", "shades" -> Palette.named(colour.path("fixedColor").asText());
@@ -78,7 +78,7 @@ record Look(JsonNode config, String kind) {
         });
     }
 
-    /** The lines between colours; where a dashboard has none, Grafana turns red at 80. */
+    /** Returns the threshold steps. Without any, Grafana turns red at 80. */
     JsonNode thresholds() {
         return config.at("/thresholds/steps");
     }
@@ -96,7 +96,7 @@ record Look(JsonNode config, String kind) {
         return colour;
     }
 
-    /** What a mapping of values says; `what` is `text` or `color`. */
+    /** Applies the value mappings. {@code what} is {@code text} or {@code color}. */
     private Optional<String> mapped(double value, String what) {
         for (JsonNode mapping : config.path("mappings")) {
             JsonNode options = mapping.path("options");

@@ -1,18 +1,18 @@
 package io.murmur.sidecar.picture;
 
 /**
- * The time that is drawn, in seconds since 1970.
+ * The time range to draw, in seconds since the Unix epoch.
  *
- * @param scrape how far apart Prometheus's points are: what Grafana's data source is told
+ * @param scrape the scrape interval, as configured in Grafana's data source
  */
 record Span(long from, long to, int scrape) {
     private static final int POINTS_MAX = 600;
 
     String text() {
-        return Unit.moment((double) from, "yyyy-MM-dd HH:mm") + " to " + Unit.moment((double) to, "HH:mm") + " UTC";
+        return Unit.time((double) from, "yyyy-MM-dd HH:mm") + " to " + Unit.time((double) to, "HH:mm") + " UTC";
     }
 
-    /** From point to point, Grafana's {@code $__interval}. */
+    /** Grafana's {@code $__interval}. */
     long step() {
         return Math.max(scrape, Math.ceilDiv(to - from, POINTS_MAX));
     }

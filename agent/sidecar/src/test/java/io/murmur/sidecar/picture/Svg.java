@@ -9,7 +9,7 @@ import java.awt.Shape;
 import java.awt.geom.PathIterator;
 import java.util.Locale;
 
-/** Writes a picture as SVG: small, and its text can be searched. */
+/** Writes a picture as compact SVG with searchable text. */
 final class Svg {
     private static final String FONTS = "Inter, Helvetica, Arial, 'DejaVu Sans Condensed', sans-serif";
 
@@ -24,7 +24,7 @@ final class Svg {
                 .append("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + Picture.WIDTH + " " + height)
                 .append("\" width=\"" + Picture.WIDTH + "\" height=\"" + height)
                 .append("\" font-family=\"" + FONTS + "\" fill=\"none\" stroke-linejoin=\"round\">\n")
-                .append("<path fill=\"" + Palette.GROUND + "\" d=\"M0,0H" + Picture.WIDTH + "V" + height + "H0z\"/>\n");
+                .append("<path fill=\"" + Palette.BACKGROUND + "\" d=\"M0,0H" + Picture.WIDTH + "V" + height + "H0z\"/>\n");
         picture.marks().forEach(svg::write);
         return svg.out.append("</svg>\n").toString();
     }
@@ -78,7 +78,7 @@ final class Svg {
         out.append("/>\n");
     }
 
-    /** Only the way from point to point, in tenths of a pixel: that is shorter than where the points are. */
+    /** Encodes a shape in relative coordinates, which are shorter, rounded to a tenth of a pixel. */
     private static String path(Shape shape) {
         StringBuilder path = new StringBuilder();
         double[] at = new double[6];

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Draws a panel of the kind {@code table}: a column for each label and each query's value. It knows the transformations
- * `merge`, `organize` and `sortBy`.
+ * Draws a {@code table} panel, with a column for each label and each query. Supports the {@code merge},
+ * {@code organize} and {@code sortBy} transformations.
  */
 final class Table {
     private static final double SIZE = 10;
@@ -24,7 +24,7 @@ final class Table {
     private final JsonNode panel;
     private final JsonNode order;
 
-    /** A value that can be compared, and the label's text where it is one. */
+    /** A label or, if {@code label} is empty, a number. */
     private record Cell(String label, double value) {}
 
     private Table(Picture picture, JsonNode panel) {
@@ -33,30 +33,30 @@ final class Table {
         this.order = transformation("organize");
     }
 
-    static void draw(Picture picture, JsonNode panel, List<Series> all, Rectangle2D room) {
-        new Table(picture, panel).draw(all, room);
+    static void draw(Picture picture, JsonNode panel, List<Series> all, Rectangle2D bounds) {
+        new Table(picture, panel).draw(all, bounds);
     }
 
-    private void draw(List<Series> all, Rectangle2D room) {
+    private void draw(List<Series> all, Rectangle2D bounds) {
         List<Map<String, Cell>> rows = rows(all);
         List<String> columns = columns(rows);
-        double width = room.getWidth() / Math.max(1, columns.size());
+        double width = bounds.getWidth() / Math.max(1, columns.size());
         for (int i = 0; i < columns.size(); i++) {
             String title = Picture.fitted(title(columns.get(i)), SIZE, width - 8);
-            picture.bold(room.getX() + i * width + 4, room.getY() + 12, title, SIZE, Palette.TEXT, Anchor.START);
+            picture.bold(bounds.getX() + i * width + 4, bounds.getY() + 12, title, SIZE, Palette.TEXT, Anchor.START);
         }
-        double y = room.getY() + ROW;
+        double y = bounds.getY() + ROW;
         for (int i = 0; i < rows.size(); i++) {
-            if (y + ROW > room.getMaxY() + 1) {
+            if (y + ROW > bounds.getMaxY() + 1) {
                 String more = "▼ " + (rows.size() - i) + " more";
-                picture.text(room.getMaxX(), room.getMaxY(), more, SIZE, Palette.named("red"), Anchor.END);
+                picture.text(bounds.getMaxX(), bounds.getMaxY(), more, SIZE, Palette.named("red"), Anchor.END);
                 return;
             }
-            picture.line(room.getX(), y, room.getMaxX(), y, Palette.GRID);
+            picture.line(bounds.getX(), y, bounds.getMaxX(), y, Palette.GRID);
             for (int k = 0; k < columns.size(); k++) {
                 Cell cell = rows.get(i).get(columns.get(k));
                 if (cell != null) {
-                    cell(columns.get(k), cell, room.getX() + k * width, y, width);
+                    cell(columns.get(k), cell, bounds.getX() + k * width, y, width);
                 }
             }
             y += ROW;
@@ -64,11 +64,11 @@ final class Table {
     }
 
     private void cell(String column, Cell cell, double x, double y, double width) {
-        Look look = Look.of(panel, title(column), column);
+        SeriesStyle style = SeriesStyle.of(panel, title(column), column);
         boolean number = cell.label().isEmpty();
-        String text = Picture.fitted(number ? look.text(cell.value()) : cell.label(), SIZE, width - 8);
-        String kind = look.custom("cellOptions").path("type").asText("auto");
-        String colour = number && !kind.equals("auto") ? look.colour(cell.value(), 0) : Palette.TEXT;
+        String text = Picture.fitted(number ? style.text(cell.value()) : cell.label(), SIZE, width - 8);
+        String kind = style.custom("cellOptions").path("type").asText("auto");
+        String colour = number && !kind.equals("auto") ? style.colour(cell.value(), 0) : Palette.TEXT;
         if (kind.equals("color-background") && number) {
             picture.box(new Rectangle2D.Double(x, y + 1, width - 2, ROW - 2), colour);
             colour = Palette.PANEL;
@@ -76,7 +76,7 @@ final class Table {
         picture.text(x + 4, y + 12, text, SIZE, colour, Anchor.START);
     }
 
-    /** One for each set of labels; values of several queries about one set come together. */
+    /** Returns one row per label set, merging the values of all queries. */
     private List<Map<String, Cell>> rows(List<Series> all) {
         Map<Map<String, String>, Map<String, Cell>> rows = new LinkedHashMap<>();
         boolean several = panel.path("targets").size() > 1;
@@ -123,7 +123,7 @@ final class Table {
         return order.path("renameByName").path(column).asText(column);
     }
 
-    /** The column that has a title. */
+    /** Returns the column with the given title. */
     private String column(String title) {
         for (Map.Entry<String, JsonNode> renamed : order.path("renameByName").properties()) {
             if (renamed.getValue().asText().equals(title)) {

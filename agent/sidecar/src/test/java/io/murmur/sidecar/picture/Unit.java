@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** How Grafana writes a number of a unit, by the unit's id in a dashboard. */
+/** Formats numbers as Grafana does for a unit id. */
 final class Unit {
     private static final List<String> SHORT = List.of("", " K", " Mil", " Bil", " Tri");
     private static final List<String> DECIMAL = List.of(" ", " k", " M", " G", " T");
@@ -15,9 +15,9 @@ final class Unit {
     private Unit() {}
 
     /**
-     * The text of a value.
+     * Formats a value.
      *
-     * @param decimals how many, or less than 0 for as many as say something
+     * @param decimals the number of decimal places; negative for two significant digits
      */
     static String text(double value, String unit, int decimals) {
         return switch (unit) {
@@ -47,7 +47,7 @@ final class Unit {
             return seconds(Math.max(0, ago), 0) + " ago";
         }
         if (unit.startsWith("dateTime")) {
-            return moment(value / 1000, "yyyy-MM-dd HH:mm:ss");
+            return time(value / 1000, "yyyy-MM-dd HH:mm:ss");
         }
         if (unit.startsWith("prefix:")) {
             return unit.substring("prefix:".length()) + plain(value, decimals);
@@ -55,12 +55,12 @@ final class Unit {
         if (unit.startsWith("suffix:")) {
             return plain(value, decimals) + unit.substring("suffix:".length());
         }
-        // Grafana takes an unknown id for the unit itself
+        // Grafana uses an unknown id as the suffix
         return plain(value, decimals) + " " + unit;
     }
 
-    /** A time in UTC. */
-    static String moment(double seconds, String pattern) {
+    /** Formats a time in UTC. */
+    static String time(double seconds, String pattern) {
         return DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
                 .withZone(ZoneOffset.UTC)
                 .format(Instant.ofEpochMilli(Math.round(seconds * 1000)));
@@ -98,12 +98,12 @@ final class Unit {
         if (decimals >= 0) {
             return String.format(Locale.ROOT, "%." + decimals + "f", value);
         }
-        String text = String.format(Locale.ROOT, "%." + telling(value) + "f", value);
+        String text = String.format(Locale.ROOT, "%." + significantDecimals(value) + "f", value);
         return text.contains(".") ? text.replaceFirst("\\.?0+$", "") : text;
     }
 
-    /** Two digits that say something. */
-    private static int telling(double value) {
+    /** Returns the decimal places needed for two significant digits. */
+    private static int significantDecimals(double value) {
         if (value == Math.rint(value) || Double.isInfinite(value) || Double.isNaN(value)) {
             return 0;
         }

@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A dashboard's variables as they are at first: all of everything. */
+/** The default values of a dashboard's variables, with "All" selected where it is offered. */
 final class Variables {
     private static final Pattern NAMED = Pattern.compile("\\$\\{(\\w+)(?::\\w+)?}|\\$(\\w+)|\\[\\[(\\w+)]]");
 
@@ -44,12 +44,12 @@ final class Variables {
         return variable.path("includeAll").asBoolean() ? "All" : value(variable);
     }
 
-    /** What Grafana shows above the panels. */
+    /** Returns the labels that Grafana shows above the panels. */
     List<String> labels() {
         return labels;
     }
 
-    /** A text with the values in place of the names. A name that nobody declared stays, and Prometheus will object. */
+    /** Substitutes the variables in a text. An undeclared one is left as it is, for Prometheus to reject. */
     String in(String text) {
         return NAMED.matcher(text).replaceAll(found -> Matcher.quoteReplacement(value(found)));
     }

@@ -1,9 +1,9 @@
 /**
- * Draws the dashboards as Grafana would show them, from a running Prometheus, so that one can look at them.
+ * Renders the Grafana dashboards to images from a running Prometheus.
  *
- * <p>{@link Draw} is the program. It reads a {@link Dashboard}, asks {@link Prometheus} what each panel asks, and has the
- * panel drawn by its kind: {@link Lines}, {@link Figures}, {@link States} or {@link Table}. They leave shapes in a {@link
- * Picture}, which {@link Svg} and {@link Png} write.
+ * <p>{@link Draw} is the entry point. It reads a {@link Dashboard}, runs each panel's queries against a
+ * {@link DataSource}, and draws the panel with {@link Lines}, {@link Figures}, {@link States} or {@link Table}. These
+ * add shapes to a {@link Picture}, which {@link Svg} and {@link Png} write out.
  */
 @NullMarked
 package io.murmur.sidecar.picture;
