@@ -13,7 +13,7 @@
 
   <artifactId>murmur-distribution</artifactId>
   <name>Murmur :: distribution</name>
-  <description>What people install: an archive with its own Java runtime, a Debian package and an image.</description>
+  <description>The installable packages: an archive with its own Java runtime, a Debian package and a container image.</description>
 
   <dependencies>
     <dependency>
@@ -30,7 +30,7 @@
 
   <build>
     <plugins>
-      <!-- Picocli is published for Java 5. A JVM keeps only newer classes in its cache, so it is compiled anew. -->
+      <!-- Picocli is published for Java 5. The JVM caches only newer class files, so it is recompiled. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -152,7 +152,7 @@
                     <exclude>**/*.jnilib</exclude>
                   </excludes>
                 </filter>
-                <!-- The native library lies beside the runtime's own. -->
+                <!-- The native library is installed with those of the runtime. -->
                 <filter>
                   <artifact>software.amazon.cryptools:*</artifact>
                   <excludes>

@@ -4,7 +4,7 @@
 #   SEEDS            three agents, or one name that resolves to several: 10.0.0.1:7946, 10.0.0.2:7946, 10.0.0.3:7946
 #   PACKAGE_URL      where you keep murmur_VERSION_amd64.deb
 #   PACKAGE_SHA256   its checksum, from sha256sum
-# On most clouds every process of the machine can read user data. If that is too many, remove the key here, and fetch it from your
+# On most clouds every process of the machine can read user data. To avoid that, remove the key here, and fetch it from your
 # secret store at the start of runcmd.
 write_files:
   - path: /etc/murmur/swarm.key
@@ -33,6 +33,6 @@ runcmd:
     curl --fail --silent --show-error --location --retry 5 --output "$package" 'PACKAGE_URL'
     echo "PACKAGE_SHA256  $package" | sha256sum --check --quiet
     chmod 0644 "$package"
-    # confold keeps the configuration above. The package gives the key to the agent's user, and starts the service.
+    # confold keeps the configuration above. The package makes the agent's user own the key, and starts the service.
     DEBIAN_FRONTEND=noninteractive apt-get install --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$package"
     rm "$package"

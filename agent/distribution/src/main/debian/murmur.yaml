@@ -1,14 +1,14 @@
-# The agent of this machine. `murmur agent --print-config` shows all settings and what each does.
+# The configuration of this machine's agent. `murmur agent --print-config` lists and explains all settings.
 swarm:
   id: murmur            # the same on all machines of a swarm
 
 agent:
   bind: 127.0.0.1:7946  # for a swarm of several machines: 0.0.0.0:7946, with UDP port 7946 open between them
-  join: []              # agents that are there already, such as [10.0.0.1:7946, 10.0.0.2:7946]
+  join: []              # existing agents, such as [10.0.0.1:7946, 10.0.0.2:7946]
 
 security:
   keyFile: /etc/murmur/swarm.key   # the same on all machines of a swarm
-  seals: batch   # many more writes a second; agents of the release of 2026-11-30 need: single
+  seals: batch   # much higher write throughput; use single while the swarm has 0.1 agents
 
 store:
   dataDir: /var/lib/murmur

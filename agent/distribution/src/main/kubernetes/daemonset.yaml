@@ -1,6 +1,6 @@
-# One agent on each node, which the pods of that node use by its address (status.hostIP), port 7947.
+# Runs one agent on each node. Pods reach it at the node's address (status.hostIP), port 7947.
 # A hostPort needs a namespace at the pod security level "privileged". The Helm chart does without one.
-# The swarm's key and the API's tokens come first:
+# Create the swarm key and the API tokens first:
 #   (umask 077; head -c 32 /dev/urandom | base64 > swarm.key; murmur token apps write > apps.token)
 #   kubectl create secret generic murmur --from-file=swarm.key --from-file=murmur.tokens
 apiVersion: v1
@@ -8,7 +8,7 @@ kind: Service
 metadata:
   name: murmur
 spec:
-  clusterIP: None                  # its name has the address of every agent: new ones ask these
+  clusterIP: None                  # the name resolves to every agent, so it serves as the seed list
   publishNotReadyAddresses: true   # the first agents find each other before any is ready
   selector: {app: murmur}
   ports:
@@ -26,7 +26,7 @@ spec:
       labels: {app: murmur}
     spec:
       automountServiceAccountToken: false
-      terminationGracePeriodSeconds: 30   # an agent that stops tells the others first
+      terminationGracePeriodSeconds: 30   # time for the agent to announce that it is leaving
       securityContext:
         runAsNonRoot: true
         fsGroup: 65532
@@ -41,9 +41,9 @@ spec:
             - {name: MURMUR_AGENT_JOIN, value: "murmur:7946"}
             - {name: MURMUR_API_BIND, value: "0.0.0.0:7947"}
             - {name: MURMUR_API_EXPOSED, value: "true"}
-            - name: MURMUR_API_TOKENS   # everything that reaches the node reaches this port
+            - name: MURMUR_API_TOKENS   # required, because the host port is open to the node's network
               value: /etc/murmur/murmur.tokens
-            - {name: MURMUR_API_HEALTH, value: "0.0.0.0:7948"}   # tells health and nothing else
+            - {name: MURMUR_API_HEALTH, value: "0.0.0.0:7948"}   # serves only health checks
             - {name: MURMUR_SECURITY_KEY_FILE, value: /etc/murmur/swarm.key}
           ports:
             - {name: gossip, containerPort: 7946, protocol: UDP}
@@ -63,8 +63,8 @@ spec:
             - {name: data, mountPath: /var/lib/murmur}
             - {name: key, mountPath: /etc/murmur, readOnly: true}
       volumes:
-        # A new pod is a new member, and gets the entries from the others. To keep an agent through its pods, use a folder of the
-        # node that belongs to user 65532: hostPath: {path: /var/lib/murmur, type: Directory}
+        # A new pod is a new member, and gets the entries from the others. To keep its identity across pods, use a host directory
+        # owned by user 65532: hostPath: {path: /var/lib/murmur, type: Directory}
         - name: data
           emptyDir: {}
         - name: key

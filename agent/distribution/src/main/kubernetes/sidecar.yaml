@@ -1,5 +1,5 @@
-# An agent beside each copy of an application, in the same pod: the application asks it at http://127.0.0.1:7947.
-# It meets the pod security level "restricted". The swarm's key comes first:
+# Runs an agent in each pod of an application, which reaches it at http://127.0.0.1:7947.
+# It meets the pod security level "restricted". Create the swarm key first:
 #   (umask 077; head -c 32 /dev/urandom | base64 > swarm.key) && kubectl create secret generic murmur --from-file=swarm.key
 apiVersion: apps/v1
 kind: Deployment
@@ -21,7 +21,7 @@ spec:
       initContainers:
         - name: murmur
           image: localhost/murmur:0.3.0-SNAPSHOT
-          restartPolicy: Always   # a sidecar: it starts before the application and ends after it
+          restartPolicy: Always   # a sidecar: it starts before the application and stops after it
           env:
             - name: MURMUR_AGENT_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -53,7 +53,7 @@ spec:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
       volumes:
-        - name: data   # each copy is a new member: what must stay is at the others
+        - name: data   # each pod is a new member, and gets the entries from its peers
           emptyDir: {}
         - name: key
           secret: {secretName: murmur, defaultMode: 0440}

@@ -2,7 +2,7 @@ import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.PartitionRecords;
 import io.murmur.protocol.wire.Bytes;
 
-/** A user's state machine, which the check compiles against the installed jar. */
+/** A user-defined state machine, which the package test compiles against the installed jar. */
 public final class Echo implements LedgerMachine {
     @Override
     public String name() {

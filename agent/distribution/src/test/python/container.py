@@ -11,7 +11,7 @@ from support import Word, built, run
 
 USER = 65532
 
-# Makes the mounts of a container in a mount namespace of its own, and runs its command. Takes the root and the command.
+# Sets up a container's mounts in a new mount namespace, and runs its command. Takes the root and the command.
 ENTER = """
 set -e
 root=$1 && shift
@@ -67,7 +67,7 @@ class Container:
             (folder / name).chmod(mode)
 
     def command(self, *words: str) -> list[Word]:
-        """Returns what runs these words in the container. Its variables must be `self.env`."""
+        """Returns the command line that runs `words` in the container. Run it with `self.env`."""
         return ["/usr/bin/unshare", "--mount", "/bin/sh", "-c", ENTER, "sh", self.root, *words]
 
     def entry_point(self, arguments: list[str] | None = None) -> list[Word]:

@@ -1,4 +1,4 @@
-"""What the tests of the packages share: files, processes, HTTP and waiting."""
+"""Helpers for the package tests: files, processes, HTTP and waiting."""
 
 import base64
 import http.client
@@ -16,7 +16,7 @@ from urllib.parse import urlsplit
 
 MODULE = Path(__file__).resolve().parents[3]
 SOURCES = MODULE / "src/main"
-# No locale, no Java and no settings: what cron or a container gives a program.
+# No locale, no Java and no settings: the environment of cron or a container.
 BARE = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
 
 T = TypeVar("T")
@@ -38,7 +38,7 @@ def program(name: str) -> str:
 
 
 def folder_in(variable: str) -> Path:
-    """Returns a folder that .ci/run prepares, or skips the test."""
+    """Returns a directory that .ci/run prepares, or skips the test."""
     if variable not in os.environ:
         raise unittest.SkipTest(f"needs {variable}, which .ci/run sets")
     return Path(os.environ[variable])
@@ -109,7 +109,7 @@ def request(
 
 
 def certificate(name: str, *key_options: str) -> None:
-    """Makes NAME.key in OpenSSL's traditional format, and NAME.pem, a self-signed certificate for 127.0.0.1."""
+    """Creates NAME.key in OpenSSL's traditional format, and NAME.pem, a self-signed certificate for 127.0.0.1."""
     openssl = program("openssl")
     write(Path(f"{name}.key"), run(openssl, *key_options) + "\n")
     subject = ["-subj", f"/CN={name}", "-addext", "subjectAltName=IP:127.0.0.1"]
@@ -126,7 +126,7 @@ def stop(process: subprocess.Popen[bytes]) -> int:
 
 
 class WorkspaceTest(unittest.TestCase):
-    """Tests that run in a temporary folder of their class. The logs of its processes are printed if a test fails."""
+    """Tests that run in a temporary directory per class. The logs of its processes are printed if a test fails."""
 
     work: ClassVar[Path]
 
@@ -148,7 +148,7 @@ class WorkspaceTest(unittest.TestCase):
 
     @classmethod
     def start(cls, log: str, *words: Word, env: Mapping[str, str] | None = None) -> subprocess.Popen[bytes]:
-        """Starts a process that ends with the class at the latest."""
+        """Starts a process that is stopped when the class finishes."""
         with open(cls.work / f"{log}.log", "ab") as output:
             process = subprocess.Popen(
                 words, env={**BARE, **(env or {})}, stdin=subprocess.DEVNULL, stdout=output, stderr=output

@@ -1,4 +1,4 @@
-"""The archive with every optional part switched on. Its one jar and its runtime must lack nothing that a part needs."""
+"""The archive with every optional part enabled, to catch classes or modules missing from its jar and runtime."""
 
 import json
 import subprocess
@@ -152,7 +152,7 @@ class ArchiveTest(WorkspaceTest):
         return request(url, method, body, {"Authorization": f"Bearer {cls.token}"}, Path("trusted.pem"))
 
     def tearDown(self) -> None:
-        # A library may catch these, log them, and go on without a part.
+        # A library may catch these, log them, and continue with a feature disabled.
         for log in "ada.log", "ben.log":
             self.assertNotRegex(Path(log).read_text(), "NoClassDefFound|ClassNotFound|UnsatisfiedLink")
 
@@ -275,10 +275,10 @@ class ArchiveTest(WorkspaceTest):
 
         until(loaded_after_more_writes)
 
-    def test_a_damaged_store_is_reported_in_words(self) -> None:
+    def test_a_damaged_store_is_reported_without_a_stack_trace(self) -> None:
         write(Path("damaged/agent.mv"), "no store\n" * 2000)
-        places = ["--bind", "127.0.0.1:0", "--api", "127.0.0.1:0", "--data-dir", "damaged"]
-        message = run(self.launcher, "agent", *places, env={"MURMUR_SECURITY_KEYS": swarm_key()}, code=2)
+        options = ["--bind", "127.0.0.1:0", "--api", "127.0.0.1:0", "--data-dir", "damaged"]
+        message = run(self.launcher, "agent", *options, env={"MURMUR_SECURITY_KEYS": swarm_key()}, code=2)
         self.assertIn("agent.mv", message)
         self.assertNotIn("\tat ", message)
 

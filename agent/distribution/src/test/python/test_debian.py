@@ -47,7 +47,7 @@ class LintTest(WorkspaceTest):
 
 
 class ChangedRootTest(WorkspaceTest):
-    """Each test has a new Debian in a changed root, where systemd is installed but does not run."""
+    """Each test has a fresh Debian chroot, where systemd is installed but does not run."""
 
     def setUp(self) -> None:
         require_isolation()
@@ -96,7 +96,7 @@ class ChangedRootTest(WorkspaceTest):
         self.assertIn("masked", self.inside("systemctl", "is-enabled", "murmur", code=1))
 
     def boot(self, key: str, checksum: str, code: int = 0) -> None:
-        """Does what the cloud-init file asks for, without cloud-init."""
+        """Applies the cloud-init file, without cloud-init."""
         text = USER_DATA.read_text()
         words = {
             "SWARM_KEY": key,
@@ -118,7 +118,7 @@ class ChangedRootTest(WorkspaceTest):
         self.assertIn("0.0.0.0:7946", (self.root / "etc/murmur/murmur.yaml").read_text())
         self.assert_service_works()
 
-    def test_the_cloud_init_file_refuses_a_package_with_another_checksum(self) -> None:
+    def test_the_cloud_init_file_rejects_a_package_with_another_checksum(self) -> None:
         self.boot(swarm_key(), "0" * 64, code=1)
         self.assertFalse(Path(self.root / UNIT).exists())
 

@@ -39,7 +39,7 @@ class ImageTest(WorkspaceTest):
         values = yaml.safe_load((SOURCES / "helm/murmur/values.yaml").read_text())
         self.assertEqual(name, f"{values['image']['repository']}:{chart['appVersion']}")
 
-    def test_an_agent_keeps_words_as_typed_and_stops_with_0(self) -> None:
+    def test_an_agent_preserves_non_ascii_arguments_and_stops_with_0(self) -> None:
         container = self.container(MURMUR_AGENT_ZONE="zürich")
         agent = self.start("agent", *container.entry_point(), env=container.env)
         self.addCleanup(stop, agent)

@@ -58,7 +58,7 @@ Json = dict[str, Any]
 
 
 class Pod:
-    """What the kubelet makes of a pod: a network namespace on the test's bridge, and the agent's container."""
+    """A pod as the kubelet would run it: a network namespace on the test's bridge, and the agent's container."""
 
     addresses = (f"10.244.0.{host}" for host in range(2, 255))
 
@@ -246,7 +246,7 @@ class KubernetesTest(WorkspaceTest):
         self.assertEqual(before["spec"]["template"], after["spec"]["template"])
         self.admit("upgrade", after, 1)
 
-    def test_the_chart_passes_lint_and_refuses_wrong_values(self) -> None:
+    def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
         self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true")
         self.assertIn("enable", self.helm("template", CHART, "--set", "ledger.enable=true", code=1))
         too_few = ["--set", "ledger.enabled=true,ledger.agents=2"]

@@ -4,8 +4,8 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []                # such as [{name: registry}]
 
-# An existing Secret with the files swarm.key and murmur.tokens. It is mounted at /etc/murmur/secret, so further files of it can be
-# named in `config`. The chart generates no key: one that changed at an upgrade would split the swarm.
+# An existing Secret with the files swarm.key and murmur.tokens. It is mounted at /etc/murmur/secret, so `config` can refer to its
+# other files. The chart generates no key: one that changed at an upgrade would split the swarm.
 secret: murmur
 
 # Settings of all agents, as in murmur.yaml. Write the key "on" of a handler in quotes, or Helm reads it as true.
@@ -16,12 +16,12 @@ config:
 # Whether agents serve metrics for Prometheus, at the port named "metrics" (9464).
 metrics: false
 
-# One agent on every node. Pods reach that of their own node at http://RELEASE-murmur:7947.
+# One agent on every node. Pods reach their node's agent at http://RELEASE-murmur:7947.
 agent:
   enabled: true
-  # A port of the node that also leads to the API; 0 for none. It needs a namespace at the pod security level "privileged".
+  # A host port for the API; 0 for none. It needs a namespace at the pod security level "privileged".
   hostPort: 0
-  config: {}        # settings of these agents alone
+  config: {}        # settings for these agents only
   javaOptions: ""   # by default the heap is a quarter of the memory limit
   resources:
     requests: {cpu: 20m, memory: 128Mi}
@@ -32,21 +32,21 @@ agent:
   tolerations: []
   affinity: {}
 
-# Agents with a disk, which hold the ledger. Pods reach it at http://RELEASE-murmur-ledger:7947.
+# Agents with persistent volumes that store the ledger. Pods reach it at http://RELEASE-murmur-ledger:7947.
 ledger:
   enabled: false
   agents: 3     # may be raised at any time; lower it by one at a time
   # These two are fixed when the ledger is founded. The first `replicas` agents are its founders.
   replicas: 3
   shards: 1
-  storage:      # Kubernetes refuses a later change of these
+  storage:      # Kubernetes rejects later changes to these
     size: 4Gi
     className: ""
   # RollingUpdate waits minReadySeconds between two agents. With OnDelete you delete each pod once `murmur ledger status` exits with 0.
   updateStrategy: RollingUpdate
   minReadySeconds: 30
   config: {}
-  javaOptions: -Xmx512m   # add 384m, here and to the memory, for each further shard of 64MiB that an agent holds
+  javaOptions: -Xmx512m   # add 384m, here and to the memory, for each further shard of 64MiB that an agent stores
   resources:
     requests: {cpu: 200m, memory: 1Gi}
     limits: {memory: 1Gi}

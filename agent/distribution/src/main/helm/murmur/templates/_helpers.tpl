@@ -1,4 +1,4 @@
-{{/* The prefix of all names. It leaves room for the suffixes that Kubernetes adds to those of a StatefulSet. */}}
+{{/* The prefix of all names. It leaves space for the suffixes that Kubernetes adds to those of a StatefulSet. */}}
 {{- define "murmur.name" -}}
 {{- ternary .Release.Name (printf "%s-murmur" .Release.Name) (contains "murmur" .Release.Name) | trunc 45 | trimSuffix "-" -}}
 {{- end }}

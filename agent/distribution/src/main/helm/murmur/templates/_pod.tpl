@@ -54,7 +54,7 @@ spec:
           valueFrom: {fieldRef: {fieldPath: {{ ternary "metadata.name" "spec.nodeName" $ledger }}}}
         - name: MURMUR_AGENT_ADVERTISE
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
-        # Commands of `kubectl exec` need no token at the socket.
+        # Commands run by `kubectl exec` use the socket, which needs no token.
         - {name: MURMUR_API, value: "unix:/run/murmur/api.sock"}
         {{- with $own.javaOptions }}
         - {name: JDK_JAVA_OPTIONS, value: {{ quote . }}}

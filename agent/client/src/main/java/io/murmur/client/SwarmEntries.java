@@ -52,7 +52,6 @@ public final class SwarmEntries {
         return new SwarmEntries(requests, "swarm", "", Lifetime.UNLIMITED, "", AgentRequests.TIMEOUT);
     }
 
-
     /** Returns the entries that are shared only within this agent's group. */
     public SwarmEntries ofGroup() {
         return new SwarmEntries(requests, "group", writers, lifetime, copiesParameters, timeout);
@@ -110,7 +109,6 @@ public final class SwarmEntries {
             return (ttl.isEmpty() ? "" : "&ttl=" + ttl) + (boundToAgent ? "&lifetime=owner" : "");
         }
     }
-
 
     /** Reads an entry with its value, including a large one. Returns empty if the entry does not exist. */
     public Optional<SwarmEntry> get(String key) {
@@ -172,7 +170,8 @@ public final class SwarmEntries {
     private record Page(List<SwarmEntry> entries, @Nullable String next) {}
 
     private Page page(String prefix, String after) {
-        JsonNode document = requests.get(selection("/v1/entries") + "&limit=" + PAGE_SIZE + prefixParameter(prefix) + after);
+        JsonNode document =
+                requests.get(selection("/v1/entries") + "&limit=" + PAGE_SIZE + prefixParameter(prefix) + after);
         List<SwarmEntry> entries = new ArrayList<>();
         for (JsonNode entry : document.path("entries")) {
             String key = SwarmEntry.key(entry, !writers.isEmpty());
@@ -194,7 +193,6 @@ public final class SwarmEntries {
         String path = selection("/v1/watch") + prefixParameter(prefix);
         return SwarmWatch.open(requests, new EntryChanges(requests, path, !writers.isEmpty()));
     }
-
 
     /** Writes a value. Returns the entry, whose version can be the condition of a later write. */
     public SwarmEntry put(String key, byte[] value) {
@@ -266,8 +264,8 @@ public final class SwarmEntries {
         int deleted = 0;
         boolean more = true;
         while (more) { // each request deletes a few thousand at most
-            HttpRequest.Builder request =
-                    requests.request(selection("/v1/entries") + prefixParameter(prefix)).DELETE();
+            HttpRequest.Builder request = requests.request(selection("/v1/entries") + prefixParameter(prefix))
+                    .DELETE();
             JsonNode response = requests.document(request, timeout);
             deleted += response.path("deleted").asInt();
             more = response.path("more").asBoolean();

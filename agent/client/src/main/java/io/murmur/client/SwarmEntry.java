@@ -109,7 +109,8 @@ public final class SwarmEntry {
 
     private byte[] requireValue() {
         if (value == null) {
-            throw new IllegalStateException("the value of " + key + " is too large for lists and watches; read it with get(key)");
+            throw new IllegalStateException(
+                    "the value of " + key + " is too large for lists and watches; read it with get(key)");
         }
         return value;
     }

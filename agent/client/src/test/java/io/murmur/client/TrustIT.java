@@ -100,6 +100,7 @@ class TrustIT {
 
         Path empty = Files.createFile(directory.resolve("empty.pem"));
         assertThrows(IllegalArgumentException.class, () -> configured.withAuthorities(empty));
-        assertThrows(IllegalArgumentException.class, () -> configured.withAuthorities(directory.resolve("missing.pem")));
+        assertThrows(
+                IllegalArgumentException.class, () -> configured.withAuthorities(directory.resolve("missing.pem")));
     }
 }

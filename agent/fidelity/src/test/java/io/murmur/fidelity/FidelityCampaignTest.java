@@ -77,7 +77,11 @@ class FidelityCampaignTest {
      * it.
      */
     private void compare(
-            String name, Config config, int slowdown, ForecastPlan fullPlan, Function<ForecastResult, List<Double>> time)
+            String name,
+            Config config,
+            int slowdown,
+            ForecastPlan fullPlan,
+            Function<ForecastResult, List<Double>> time)
             throws IOException, InterruptedException {
         ForecastPlan plan = fullPlan.fitting(AGENTS);
         Latency latency = new Latency.LogNormal(slowdown * MEDIAN_NANOS, 4L * slowdown * MEDIAN_NANOS);

@@ -36,15 +36,18 @@ final class DnsRace {
     /** @param instances the instances per service; as many services are registered as fit into one agent */
     DnsRace(int instances) throws IOException {
         for (int i = 0; i < ServiceConfig.SERVICES_MAX / instances * instances; i++) {
-            expected.computeIfAbsent("web-" + i / instances, _ -> new TreeSet<>()).add("127.0.1." + (i + 1));
+            expected.computeIfAbsent("web-" + i / instances, _ -> new TreeSet<>())
+                    .add("127.0.1." + (i + 1));
         }
     }
 
     void measure() throws Exception {
-        List<String> questions =
-                expected.keySet().stream().map(name -> name + ".service.murmur A").toList();
+        List<String> questions = expected.keySet().stream()
+                .map(name -> name + ".service.murmur A")
+                .toList();
         Files.write(
-                directory.resolve("questions"), Collections.nCopies(CHECKS / expected.size(), String.join("\n", questions)));
+                directory.resolve("questions"),
+                Collections.nCopies(CHECKS / expected.size(), String.join("\n", questions)));
         int theirs = Ports.free(1).getFirst();
         try (TestSwarm swarm = new TestSwarm();
                 Program _ = dnsmasq(theirs)) {
@@ -61,7 +64,7 @@ final class DnsRace {
     }
 
     private Sidecar agent(TestSwarm swarm) throws Exception {
-Sidecar agent = swarm.start("{api: {enabled: false}, dns: {bind: '127.0.0.1:0'}}");
+        Sidecar agent = swarm.start("{api: {enabled: false}, dns: {bind: '127.0.0.1:0'}}");
         for (Map.Entry<String, Set<String>> service : expected.entrySet()) {
             for (String address : service.getValue()) {
                 String body = "{port: 80, id: at-%s, address: %s}".formatted(address.replace('.', '-'), address);

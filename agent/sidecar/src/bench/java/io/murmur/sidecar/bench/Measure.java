@@ -100,7 +100,8 @@ public final class Measure {
                 long start = System.nanoTime();
                 victim.kill();
                 boolean dead = Swarm.await(
-                        60 * Swarm.SECOND, () -> swarm.declaredDead(victim.self().id()));
+                        60 * Swarm.SECOND,
+                        () -> swarm.declaredDead(victim.self().id()));
                 times.add(System.nanoTime() - start);
                 System.out.printf(
                         "death: run %d %s, others declared dead: %d%n",

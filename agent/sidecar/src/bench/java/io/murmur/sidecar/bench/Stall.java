@@ -11,8 +11,8 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,12 +55,12 @@ final class Stall {
 
     void measure(int agents) throws Exception {
         TestSwarm fixture = new TestSwarm();
-int port = Ports.free(1).getFirst();
-for (int i = 0; i < agents; i++) {
-fixture.start(config(fixture, i == 0 ? "127.0.0.1:" + port : ""), delays);
-}
-fixture.awaitMembers();
-List<Sidecar> swarm = fixture.agents();
+        int port = Ports.free(1).getFirst();
+        for (int i = 0; i < agents; i++) {
+            fixture.start(config(fixture, i == 0 ? "127.0.0.1:" + port : ""), delays);
+        }
+        fixture.awaitMembers();
+        List<Sidecar> swarm = fixture.agents();
         turn(swarm, "warm-up", seconds / 3);
         for (int turn = 0; turn < TURNS; turn++) {
             receiver.stall(turn % 2 == 1);
@@ -72,8 +72,8 @@ List<Sidecar> swarm = fixture.agents();
     }
 
     private Config config(TestSwarm fixture, String prometheus) {
-return fixture.config("{agent: {leave: 100ms}, security: {signatures: none}, api: {enabled: false}}")
-.with(new TelemetryConfig(
+        return fixture.config("{agent: {leave: 100ms}, security: {signatures: none}, api: {enabled: false}}")
+                .with(new TelemetryConfig(
                         receiver.endpoint(), ConfigDuration.parse("5s"), prometheus, "", SPAN_SHARE, 1, 10, 8));
     }
 
@@ -83,7 +83,8 @@ return fixture.config("{agent: {leave: 100ms}, security: {signatures: none}, api
         long start = System.nanoTime();
         List<Thread> writers = new ArrayList<>();
         for (Sidecar one : swarm) {
-            writers.add(Thread.ofPlatform().start(() -> write(one.node(), swarm.size(), durationSeconds, start, rejected)));
+            writers.add(
+                    Thread.ofPlatform().start(() -> write(one.node(), swarm.size(), durationSeconds, start, rejected)));
         }
         for (Thread writer : writers) {
             writer.join();

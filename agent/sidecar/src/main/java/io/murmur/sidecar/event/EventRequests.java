@@ -80,15 +80,15 @@ final class EventRequests {
     /** Synchronised so that each event gets its own slot. */
     private synchronized Entry send(SwarmEvent event, Creation creation) throws ApiException {
         long nowMillis = node.wallMillis(node.nowNanos());
-        EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), nowMillis, cooldownMillis, new Hasher());
+        EventRing.Turn turn =
+                EventRing.next(node.view().state(), node.writer(), nowMillis, cooldownMillis, new Hasher());
         // versions run ahead of a slow or rewound wall clock, which must not extend the cooldown
         long elapsedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), startNanos)) / 1_000_000;
         long waitMillis = Math.min(turn.waitMillis(), cooldownMillis - elapsedMillis);
         if (waitMillis > 0) {
             throw new ApiException(Problem.of(
                     ProblemKind.EVENTS,
-                    "its last " + EventRing.PLACES + " events are still spreading; retry in " + waitMillis
-                            + " ms"));
+                    "its last " + EventRing.PLACES + " events are still spreading; retry in " + waitMillis + " ms"));
         }
         Lifetime lifetime = OwnLifetime.ofEvent(node.config());
         Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE, creation);

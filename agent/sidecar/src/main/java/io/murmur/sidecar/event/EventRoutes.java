@@ -53,9 +53,8 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
                         .writesEntries()
                         .refuses(EVENTS),
                 Route.post("/v1/queries/{name}", queries::query)
-                        .does(
-                                "Queries the running agents and collects their responses. The body is the payload, up to"
-                                        + " 512 bytes.")
+                        .does("Queries the running agents and collects their responses. The body is the payload, up to"
+                                + " 512 bytes.")
                         .takes(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
                         .readsBytes()
                         .tells(QueryDocument.class)

@@ -54,11 +54,7 @@ final class HandlerQueue implements AutoCloseable {
         runs.add(HandlerOutcome.DROPPED);
         if (!full) {
             full = true;
-            LOG.log(
-                    Level.WARNING,
-                    "{0}: {1} runs are already queued; dropping further ones",
-                    title(handler),
-                    CAPACITY);
+            LOG.log(Level.WARNING, "{0}: {1} runs are already queued; dropping further ones", title(handler), CAPACITY);
         }
     }
 

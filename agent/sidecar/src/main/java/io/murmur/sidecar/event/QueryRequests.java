@@ -26,11 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends queries from this agent and collects the responses. */
 final class QueryRequests {
-    static final Parameter WITHIN = Parameter.duration("within", "How long to wait for responses, such as `500ms`. At most `1m`.", Duration.ofMillis(1), Duration.ofMinutes(1), "2s");
+    static final Parameter WITHIN = Parameter.duration(
+            "within",
+            "How long to wait for responses, such as `500ms`. At most `1m`.",
+            Duration.ofMillis(1),
+            Duration.ofMinutes(1),
+            "2s");
 
     /** A larger swarm is sampled down to about this many agents, so that the responses do not flood this one. */
     private static final int RESPONDERS_MAX = 1_000;
-
 
     private final Node node;
     private final EventRequests events;

@@ -1,6 +1,6 @@
-// What the page asks of its agent. The token stays in this module, so it is gone with the page.
+// The API client. The token is kept only in this module, so it is discarded with the page.
 const API = '../v1/';
-const PAUSE_MILLIS = {first: 500, longest: 10_000};
+const BACKOFF_MILLIS = {first: 500, longest: 10_000};
 
 let token = '';
 
@@ -12,8 +12,8 @@ export function hasToken() {
   return token !== '';
 }
 
-/** A request that the agent refused, with the reason in its words. */
-export class Refusal extends Error {
+/** An error response from the agent. */
+export class ApiError extends Error {
   constructor(problem) {
     super(problem.title + ': ' + problem.detail);
     this.status = problem.status;
@@ -28,24 +28,18 @@ async function request(path, options) {
   }
   const response = await fetch(API + path, {...options, headers});
   if ((response.headers.get('Content-Type') || '').includes('problem')) {
-    throw new Refusal(await response.json());
+    throw new ApiError(await response.json());
   }
   return response;
 }
 
-/** Returns the document that the agent answers. */
-export async function ask(path, options = {}) {
+/** Sends a request and returns the JSON response. */
+export async function fetchJson(path, options = {}) {
   return (await request(path, options)).json();
 }
 
-/** Returns the path of a key, whatever is in it. */
-export function keyPath(kind, key, parameters = {}) {
-  const query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)).toString();
-  return kind + '/' + encodeURIComponent(key) + (query ? '?' + query : '');
-}
-
-/** Reads server-sent events as this agent writes them: each field on a line of its own, an empty line at the end. */
-async function read(body, take) {
+/** Parses server-sent events in the agent's format: one field per line, then an empty line. */
+async function read(body, onEvent) {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
   for (;;) {
@@ -61,7 +55,7 @@ async function read(body, take) {
         return [line.slice(0, colon), line.slice(colon + 2)];
       }));
       if (fields.event) {
-        take(fields.event, JSON.parse(fields.data), fields.id);
+        onEvent(fields.event, JSON.parse(fields.data), fields.id);
       }
     }
   }
@@ -78,59 +72,59 @@ function pause(millis, signal) {
 }
 
 /**
- * Follows a watch, and goes on after an interruption where it stopped. A page that nobody sees does not watch, since a browser
- * has only six connections to one agent for all its tabs.
+ * A watch that resumes after a disconnect. A hidden page stops its watches, because a browser shares six connections
+ * per agent among all its tabs.
  */
 export class Watch {
   #path;
-  #take;
-  #fail;
+  #onEvent;
+  #onError;
   #last = null;
-  #ended = null;
+  #controller = null;
 
-  /** @param fail is called with an error when the watch is interrupted */
-  constructor(path, take, fail) {
+  /** @param onError called with the error when the watch is interrupted */
+  constructor(path, onEvent, onError) {
     this.#path = path;
-    this.#take = take;
-    this.#fail = fail;
+    this.#onEvent = onEvent;
+    this.#onError = onError;
   }
 
-  begin() {
-    if (this.#ended === null) {
-      this.#ended = new AbortController();
-      this.#run(this.#ended.signal);
+  start() {
+    if (this.#controller === null) {
+      this.#controller = new AbortController();
+      this.#run(this.#controller.signal);
     }
   }
 
-  end() {
-    this.#ended?.abort();
-    this.#ended = null;
+  stop() {
+    this.#controller?.abort();
+    this.#controller = null;
   }
 
   async #run(signal) {
-    let millis = PAUSE_MILLIS.first;
+    let millis = BACKOFF_MILLIS.first;
     while (!signal.aborted) {
       try {
         const headers = this.#last === null ? {} : {'Last-Event-ID': this.#last};
         const response = await request(this.#path, {headers, signal});
         await read(response.body, (name, data, id) => {
-          millis = PAUSE_MILLIS.first;
+          millis = BACKOFF_MILLIS.first;
           this.#last = id;
-          this.#take(name, data);
+          this.#onEvent(name, data);
         });
-        throw new Error('the agent ended the watch');
+        throw new Error('the agent closed the watch');
       } catch (error) {
         if (signal.aborted) {
           return;
         }
-        this.#fail(error);
+        this.#onError(error);
         if (error.status === 401 || error.status === 404) {
-          this.end();
+          this.stop();
           return;
         }
       }
       await pause(millis, signal);
-      millis = Math.min(2 * millis, PAUSE_MILLIS.longest);
+      millis = Math.min(2 * millis, BACKOFF_MILLIS.longest);
     }
   }
 }

@@ -1,19 +1,19 @@
-// A chart of how long writes took to arrive, second by second.
+// A chart of write propagation delays, per second.
 import uPlot from './uplot.js';
 import {span} from './elements.js';
 
 const SECONDS = 120;
-/** A second keeps so many delays; a busier one is judged by the first of them. */
+/** The maximum number of samples per second. Later ones are ignored. */
 const DELAYS_MAX = 500;
 
 export class Delays {
-  #home;
+  #container;
   #plot = null;
   #seconds = [];
 
-  constructor(home) {
-    this.#home = home;
-    new ResizeObserver(() => this.#plot?.setSize(this.#size())).observe(home);
+  constructor(container) {
+    this.#container = container;
+    new ResizeObserver(() => this.#plot?.setSize(this.#size())).observe(container);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#plot?.redraw(false, true));
   }
 
@@ -30,7 +30,7 @@ export class Delays {
   }
 
   #size() {
-    return {width: this.#home.clientWidth, height: 180};
+    return {width: this.#container.clientWidth, height: 180};
   }
 
   /** Draws the last two minutes. */
@@ -48,11 +48,11 @@ export class Delays {
       median[at - times[0]] = delays[delays.length >> 1];
       slowest[at - times[0]] = delays.at(-1);
     }
-    this.#plot ??= this.#begin();
+    this.#plot ??= this.#createPlot();
     this.#plot.setData([times, median, slowest]);
   }
 
-  #begin() {
+  #createPlot() {
     const colour = name => () => getComputedStyle(document.documentElement).getPropertyValue('--' + name).trim();
     const axis = {stroke: colour('faint'), grid: {stroke: colour('line'), width: 1}, ticks: {show: false}, font: '12px system-ui, sans-serif'};
     const line = (label, name) => ({label, stroke: colour(name), width: 1.5, spanGaps: false,
@@ -63,6 +63,6 @@ export class Delays {
       scales: {y: {range: (_, least, most) => [0, Math.max(10, most * 1.1)]}},
       axes: [{...axis, space: 80}, {...axis, size: 60, values: (_, values) => values.map(span)}],
       series: [{label: 'time', value: '{HH}:{mm}:{ss}'}, line('median', 'write'), line('slowest', 'suspect')],
-    }, [[], [], []], this.#home);
+    }, [[], [], []], this.#container);
   }
 }

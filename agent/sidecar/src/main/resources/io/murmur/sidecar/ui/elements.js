@@ -1,4 +1,4 @@
-// Makes the elements of the page. Texts of users only ever become text, never markup.
+// DOM and formatting helpers. User-supplied strings are always inserted as text, never as markup.
 
 export function make(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
@@ -13,26 +13,26 @@ export function make(tag, attributes = {}, ...children) {
   return element;
 }
 
-/** Makes a table that scrolls by itself, by keyboard as well. */
+/** Creates a scrollable table that the keyboard can focus. */
 export function table(label, columns, rows) {
   return make('div', {class: 'scroll', tabindex: '0', role: 'region', 'aria-label': label},
     make('table', {}, make('thead', {}, make('tr', {}, ...columns.map(name => make('th', {scope: 'col'}, name)))), rows));
 }
 
-/** Replaces what is in an element. A person who is at one of its buttons stays there. */
-export function refill(home, children) {
+/** Replaces an element's children, preserving the keyboard focus. */
+export function refill(container, children) {
   const nameOf = element => element.getAttribute('aria-label') ?? element.textContent;
-  const at = home.contains(document.activeElement) ? nameOf(document.activeElement) : null;
-  home.replaceChildren(...children);
+  const at = container.contains(document.activeElement) ? nameOf(document.activeElement) : null;
+  container.replaceChildren(...children);
   if (at !== null) {
-    [...home.querySelectorAll('button, summary, [tabindex]')].find(element => nameOf(element) === at)?.focus({preventScroll: true});
+    [...container.querySelectorAll('button, summary, [tabindex]')].find(element => nameOf(element) === at)?.focus({preventScroll: true});
   }
 }
 
 /**
- * Has the body of a table show rows of {kind, texts}. It changes only what differs, since new rows cost the browser a frame.
+ * Updates a table body in place from rows of {kind, texts}, because creating rows costs the browser a frame.
  *
- * @param row makes an empty row
+ * @param row creates an empty row
  */
 export function rewrite(body, rows, row) {
   while (body.rows.length > rows.length) {
@@ -70,12 +70,12 @@ export function shorten(text, length) {
   return text.length > length ? text.slice(0, length - 1) + '…' : text;
 }
 
-/** Quotes a word for a shell, if it needs that. */
+/** Quotes a word for the shell, if necessary. */
 export function quoted(word) {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : "'" + word.replaceAll("'", "'\\''") + "'";
 }
 
-/** Shows the command that does the same as the page, with a button that copies it. */
+/** Shows the equivalent CLI command, with a copy button. */
 export function command(...words) {
   const api = location.origin === 'http://127.0.0.1:7947' ? [] : ['--api', location.origin];
   const text = ['murmur', ...words, ...api].map(quoted).join(' ');
@@ -89,9 +89,9 @@ async function copy(code, button) {
     await navigator.clipboard.writeText(code.textContent);
     button.textContent = 'copied';
   } catch {
-    // A browser lends its clipboard only to pages of this machine or of HTTPS.
+    // The clipboard is available only on localhost and over HTTPS.
     getSelection().selectAllChildren(code);
-    button.textContent = 'marked';
+    button.textContent = 'selected';
   }
   setTimeout(() => button.textContent = 'copy', 1_500);
 }

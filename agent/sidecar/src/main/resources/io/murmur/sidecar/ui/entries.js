@@ -1,7 +1,7 @@
-// How the page names entries, whatever their keys are.
+// Formats entries, including those with binary keys.
 import {shorten} from './elements.js';
 
-/** Returns whether an agent wrote the entry by itself. */
+/** Returns whether this is one of the agents' internal entries. */
 export function isOwn(entry) {
   return entry.writers !== undefined && (entry.name ?? '').startsWith('murmur/');
 }
@@ -15,7 +15,7 @@ export function content(entry) {
     : entry.value ?? (entry.valueBase64 === undefined ? entry.referenceBytes + ' bytes' : 'base64:' + entry.valueBase64);
 }
 
-/** Returns where the API has this entry, below "entries", "proofs" or "convergence". */
+/** Returns the entry's API path under "entries", "proofs" or "convergence". */
 export function path(kind, entry, parameters = {}) {
   const text = entry.writers ? entry.name : entry.key;
   const part = text === undefined
@@ -25,7 +25,7 @@ export function path(kind, entry, parameters = {}) {
   return kind + '/' + part + (query ? '?' + query : '');
 }
 
-/** Returns the words of the command line for this entry. Null if a terminal cannot say its key. */
+/** Returns the CLI arguments for this entry, or null if its key cannot be typed. */
 export function words(verb, entry, ...more) {
   const text = entry.writers ? entry.name : entry.key;
   return text === undefined || /[\x00-\x1f]/.test(text) ? null

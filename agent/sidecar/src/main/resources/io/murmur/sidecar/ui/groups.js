@@ -1,21 +1,21 @@
 // The tree of groups above this agent, with their leaders and elections. A flat swarm has none.
-import {ask, Watch} from './agent.js';
+import {fetchJson, Watch} from './agent.js';
 import {command, make, number, plural} from './elements.js';
 import * as swarm from './swarm.js';
 
 export const id = 'groups';
 export const title = 'Groups and leaders';
 
-const LOOK_MILLIS = 1_000;
+const REFRESH_MILLIS = 1_000;
 const listeners = [];
-let led = null;
+let leaderId = null;
 
 /** Returns the id of the leader of this agent's group, or null. */
 export function leader() {
-  return led;
+  return leaderId;
 }
 
-/** Calls a listener when another agent leads this agent's group, or none. */
+/** Calls a listener when the leader of this agent's group changes. */
 export function whenLed(listener) {
   listeners.push(listener);
 }
@@ -44,17 +44,17 @@ function describe(group) {
     make('p', {class: 'faint'}, parts.filter(Boolean).join(' · ')), speakers(group));
 }
 
-export function fill(home, shown) {
+export function fill(container, shown) {
   const cut = make('p', {class: 'reason', role: 'status'});
   const tree = make('ol', {class: 'tree'});
-  home.append(cut, tree, command('tree'), command('leader', '--watch'));
+  container.append(cut, tree, command('tree'), command('leader', '--watch'));
   let waiting = false;
 
-  async function look() {
+  async function refresh() {
     waiting = false;
     try {
-      const document = await ask('tree');
-      cut.textContent = document.cutOff ? 'This agent hears of no leader of the highest group: it is cut off from a part of the swarm.' : '';
+      const document = await fetchJson('tree');
+      cut.textContent = document.cutOff ? 'This agent knows no leader of the top group: it is cut off from part of the swarm.' : '';
       tree.replaceChildren(...[...document.groups].reverse().map(describe));
       shown(true);
     } catch {
@@ -65,16 +65,16 @@ export function fill(home, shown) {
   function soon() {
     if (!waiting) {
       waiting = true;
-      setTimeout(look, LOOK_MILLIS);
+      setTimeout(refresh, REFRESH_MILLIS);
     }
   }
 
   const watch = new Watch('leader/watch', (_, state) => {
-    led = state.leader?.id ?? null;
+    leaderId = state.leader?.id ?? null;
     listeners.forEach(listener => listener());
-    swarm.readSoon(); // members that a division took to another group are in no change
-    look();
-  }, error => shown(error.status !== 404 && led !== null));
-  swarm.on('watching', on => on ? watch.begin() : watch.end());
-  swarm.on('members', () => led === null || soon());
+    swarm.readSoon(); // the watch does not report members that a split moved to another group
+    refresh();
+  }, error => shown(error.status !== 404 && leaderId !== null));
+  swarm.on('watching', on => on ? watch.start() : watch.stop());
+  swarm.on('members', () => leaderId === null || soon());
 }

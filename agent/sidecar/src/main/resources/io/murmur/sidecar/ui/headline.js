@@ -1,10 +1,10 @@
-// The first thing to see: whether all is well, and if not, what is wrong and what to do.
-import {ask, Refusal} from './agent.js';
+// The headline: the overall status, and each problem with its remedy.
+import {fetchJson, ApiError} from './agent.js';
 import {command, make, number, plural, refill, shorten} from './elements.js';
 import {REMEDIES, STAGES} from './remedies.js';
 import * as swarm from './swarm.js';
 
-/** The API has no watch of an agent's health, so the page asks for it as often as a probe does. */
+/** Health has no watch, so the page polls it about as often as a probe would. */
 const HEALTH_MILLIS = 5_000;
 const SHOW_MILLIS = 200;
 const NAMED_MAX = 5;
@@ -14,11 +14,11 @@ const headline = document.getElementById('headline');
 const list = document.getElementById('troubles');
 let health = null;
 let failure = null;
-let answered = '';
-let told = '';
+let lastResponse = '';
+let rendered = '';
 const warnings = new Map();
 
-export function introduce(version) {
+export function showAgent(version) {
   document.title = version.name + ' · Murmur';
   document.getElementById('agent').textContent =
     'as ' + version.name + ' at ' + version.address + ' sees it, Murmur ' + version.version;
@@ -29,17 +29,17 @@ export function fail(error) {
   show();
 }
 
-/** Says what a panel finds wrong: a list of troubles, which takes the place of the panel's last one. */
+/** Replaces the list of problems that a panel reports. */
 export function warn(panel, troubles) {
   warnings.set(panel, troubles);
   show();
 }
 
-function trouble(title, reason, todo, ...commands) {
-  return {title, reason, todo, commands};
+function trouble(title, reason, remedy, ...commands) {
+  return {title, reason, remedy, commands};
 }
 
-/** Tells the dead members, and what may be behind it. */
+/** Describes the dead members and the likely cause. */
 function dead(all, here) {
   if (all.length === 0) {
     return [];
@@ -52,13 +52,13 @@ function dead(all, here) {
     : [number(all.length) + ' members are dead' + (zone ? ', all of them in ' + zone : ''),
       all.slice(0, NAMED_MAX).map(member => shorten(member.name, 40) + ' at ' + member.address).join(', ') + rest];
   return all.length > here
-    ? [trouble(title, reason, 'These are more than half. Perhaps it is this agent that is cut off from them:', ['doctor'])]
-    : [trouble(title, reason, 'Start ' + (all.length === 1 ? 'it' : 'them')
-      + ' again, with the data directory. A member that will not come back has to be taken out of service:',
+    ? [trouble(title, reason, 'More than half of the members appear dead. This agent may be the one that is cut off:', ['doctor'])]
+    : [trouble(title, reason, 'Restart ' + (all.length === 1 ? 'it' : 'them')
+      + ' with the same data directory. Remove a member that will not return:',
     ...all.slice(0, FORGET_MAX).map(member => ['forget', handle(member)]))];
 }
 
-/** Returns the shortest word by which the command line knows a member. */
+/** Returns the member's name if the CLI can use it, otherwise its id. */
 function handle(member) {
   const alike = [...swarm.members.values()].filter(other => other.name === member.name).length;
   return alike === 1 && /^[\w.-]+$/.test(member.name) && !member.name.startsWith('-') ? member.name : member.id;
@@ -66,17 +66,17 @@ function handle(member) {
 
 function troubles() {
   if (failure !== null) {
-    return failure.status === 401 ? [] : [trouble('Look whether its process runs', failure instanceof Refusal ? failure.message : '',
-      (answered ? 'What you see below is from ' + answered + '. ' : '') + 'The page goes on by itself once the agent answers.', ['health'])];
+    return failure.status === 401 ? [] : [trouble('Check that its process is running', failure instanceof ApiError ? failure.message : '',
+      (lastResponse ? 'The data below is from ' + lastResponse + '. ' : '') + 'The page resumes when the agent responds.', ['health'])];
   }
   const found = [];
   if (health && STAGES[health.lifecycle]) {
-    const [todo, words] = STAGES[health.lifecycle];
-    found.push(trouble('This agent is ' + health.lifecycle, '', todo, words));
+    const [remedy, words] = STAGES[health.lifecycle];
+    found.push(trouble('This agent is ' + health.lifecycle, '', remedy, words));
   }
   for (const {trouble: kind, reason} of health?.troubles ?? []) {
-    const [todo, words] = REMEDIES[kind] ?? ['', ['health']];
-    found.push(trouble('This agent has a trouble: ' + kind, reason, todo, words));
+    const [remedy, words] = REMEDIES[kind] ?? ['', ['health']];
+    found.push(trouble('This agent has a problem: ' + kind, reason, remedy, words));
   }
   const all = [...swarm.members.values()];
   const gone = all.filter(member => member.status === 'dead');
@@ -85,16 +85,16 @@ function troubles() {
 
 function sentence() {
   if (failure !== null) {
-    return failure.status === 401 ? 'The agent wants to know who asks' : 'The agent does not answer';
+    return failure.status === 401 ? 'The agent requires a token' : 'The agent is not responding';
   }
   const count = {alive: 0, suspect: 0, dead: 0, left: 0};
   swarm.members.forEach(member => count[member.status]++);
   const here = count.alive + count.suspect;
   if (here === 0) {
-    return 'Asking the agent';
+    return 'Connecting to the agent';
   }
   const lost = count.dead === 0 ? '' : count.dead === 1 ? ', and 1 is dead' : ', and ' + count.dead + ' are dead';
-  const own = health === null || health.status === 'ok' && health.ready ? '' : '. This agent has a trouble';
+  const own = health === null || health.status === 'ok' && health.ready ? '' : '. This agent has a problem';
   return here === 1 && count.dead === 0 ? 'This agent is alone in its swarm' + own
     : plural(here, 'member') + (here === 1 ? ' is' : ' are') + ' alive' + lost + own;
 }
@@ -106,24 +106,24 @@ function show() {
     headline.textContent = words;
   }
   const now = JSON.stringify(found);
-  if (now === told) {
+  if (now === rendered) {
     return;
   }
-  told = now;
+  rendered = now;
   document.documentElement.classList.toggle('ill', found.length > 0);
   document.documentElement.classList.toggle('stale', failure !== null);
   list.hidden = found.length === 0;
-  refill(list, found.map(({title, reason, todo, commands}) => make('article', {},
-    make('h2', {}, title), reason ? make('p', {class: 'reason'}, reason) : null, make('p', {}, todo), ...commands.map(words => command(...words)))));
+  refill(list, found.map(({title, reason, remedy, commands}) => make('article', {},
+    make('h2', {}, title), reason ? make('p', {class: 'reason'}, reason) : null, make('p', {}, remedy), ...commands.map(words => command(...words)))));
 }
 
-async function look() {
+async function poll() {
   if (document.hidden) {
     return;
   }
   try {
-    health = await ask('health/ready');
-    answered = new Date().toLocaleTimeString();
+    health = await fetchJson('health/ready');
+    lastResponse = new Date().toLocaleTimeString();
     if (failure !== null && failure.status !== 401) {
       failure = null;
     }
@@ -136,7 +136,7 @@ async function look() {
   }
 }
 
-export function begin() {
+export function start() {
   let waiting = false;
   swarm.on('members', () => {
     if (!waiting) {
@@ -151,7 +151,7 @@ export function begin() {
     failure = error;
     show();
   });
-  look();
-  setInterval(look, HEALTH_MILLIS);
-  document.addEventListener('visibilitychange', look);
+  poll();
+  setInterval(poll, HEALTH_MILLIS);
+  document.addEventListener('visibilitychange', poll);
 }

@@ -1,5 +1,5 @@
 // The entries of the swarm, each with its proof.
-import {ask} from './agent.js';
+import {fetchJson} from './agent.js';
 import * as editor from './editor.js';
 import {command, make, number, refill, table} from './elements.js';
 import {brief, content, isOwn, label, path, words} from './entries.js';
@@ -11,34 +11,34 @@ export const title = 'Keys and proofs';
 const PAGE = 50;
 const READ_MILLIS = 1_000;
 
-export function fill(home, shown) {
+export function fill(container, shown) {
   const prefix = make('input', {type: 'search', id: 'prefix', autocomplete: 'off', spellcheck: 'false'});
   const rows = make('tbody');
   const more = make('button', {type: 'button', hidden: true}, 'more');
   const none = make('p', {class: 'faint'});
   const details = make('div', {class: 'details', 'aria-live': 'polite'});
-  home.append(make('label', {for: 'prefix'}, 'Keys that begin with'), prefix,
+  container.append(make('label', {for: 'prefix'}, 'Key prefix'), prefix,
     table('list of keys', ['key', 'value', 'written by'], rows),
     none, more, details);
-  const edit = editor.fill(home);
-  home.append(command('list'));
+  const edit = editor.fill(container);
+  container.append(command('list'));
   let limit = PAGE;
   let waiting = false;
 
   async function read() {
     waiting = false;
-    const begins = prefix.value;
+    const filter = prefix.value;
     try {
-      const query = new URLSearchParams({limit, ...(begins ? {prefix: begins} : {})});
-      const {entries, next} = await ask('entries?' + query);
-      if (begins !== prefix.value) {
+      const query = new URLSearchParams({limit, ...(filter ? {prefix: filter} : {})});
+      const {entries, next} = await fetchJson('entries?' + query);
+      if (filter !== prefix.value) {
         return;
       }
       refill(rows, entries.map(entry => make('tr', {},
         make('th', {scope: 'row'}, make('button', {type: 'button', class: 'link', click: () => open(entry)}, label(entry))),
         make('td', {class: 'value'}, brief(entry)), make('td', {}, swarm.nameOf(entry.owner)))));
       more.hidden = next === undefined;
-      none.textContent = entries.length === 0 ? (begins ? 'No key begins so.' : 'There are no keys yet.') : '';
+      none.textContent = entries.length === 0 ? (filter ? 'No key has this prefix.' : 'There are no keys yet.') : '';
       shown(true);
     } catch (error) {
       none.textContent = error.message;
@@ -46,11 +46,11 @@ export function fill(home, shown) {
   }
 
   async function open(entry) {
-    details.replaceChildren(make('p', {}, 'Asking for a proof'));
+    details.replaceChildren(make('p', {}, 'Requesting a proof'));
     try {
       const [proof, {share}] = await Promise.all([
-        ask(path('proofs', entry, {under: 'swarm'})),
-        ask(path('convergence', entry, {scope: entry.scope})),
+        fetchJson(path('proofs', entry, {under: 'swarm'})),
+        fetchJson(path('convergence', entry, {scope: entry.scope})),
       ]);
       const now = proof.content;
       if (now) {
@@ -64,13 +64,13 @@ export function fill(home, shown) {
         make('dl', {}, ...[
           ['written', now ? new Date(now.writtenMillis).toLocaleString() + ' by ' + swarm.nameOf(now.owner) : ''],
           ['version', now?.version ?? ''],
-          ['ends', now?.endsMillis ? new Date(now.endsMillis).toLocaleString() : now?.lifetime === 'owner' ? 'with the agent that wrote it' : 'never'],
-          ['held by', 'about ' + number(100 * share) + ' % of the members'],
+          ['expires', now?.endsMillis ? new Date(now.endsMillis).toLocaleString() : now?.lifetime === 'owner' ? 'with the agent that wrote it' : 'never'],
+          ['stored by', 'about ' + number(100 * share) + ' % of the members'],
           ['proved', proof.verdict + ' under the swarm root, in ' + number(proof.proofBytes) + ' bytes'],
           ['swarm root', proof.root],
         ].flatMap(([name, text]) => [make('dt', {}, name), make('dd', {}, text)])),
-        make('p', {class: 'faint'}, 'All agents that agree have this root. To trust no single agent, take the root from another one '
-          + '(murmur health) and check the proof against it, with --root:'),
+        make('p', {class: 'faint'}, 'All agents that are in sync have this root. To avoid trusting one agent, get the root from another '
+          + '(murmur health) and verify the proof against it with --root:'),
         ...commands.map(all => command(...all)));
     } catch (error) {
       details.replaceChildren(make('p', {class: 'reason'}, error.message));
@@ -90,10 +90,10 @@ export function fill(home, shown) {
     read();
   });
   swarm.on('entry', ({entry}) => isOwn(entry) || soon());
-  let begun = false;
+  let started = false;
   swarm.on('members', () => {
-    if (!begun) {
-      begun = true; // not before, since the list names the writers
+    if (!started) {
+      started = true; // wait for the members, because the list shows writers by name
       read();
     }
   });

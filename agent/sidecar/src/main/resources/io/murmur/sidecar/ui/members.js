@@ -1,4 +1,4 @@
-// The members of the swarm: a ring to see, and a list to read.
+// The members of the swarm: a ring diagram and a searchable list.
 import {command, make, number, plural, rewrite, table} from './elements.js';
 import * as groups from './groups.js';
 import {Ring} from './ring.js';
@@ -12,17 +12,17 @@ const LIST_MILLIS = 500;
 const COLUMNS = ['name', 'status', 'zone', 'tags', 'address', 'id'];
 const ORDER = {dead: 0, suspect: 1, alive: 2, left: 3};
 
-const byPlace = new Intl.Collator('en', {numeric: true});
+const collator = new Intl.Collator('en', {numeric: true});
 
 function compare(one, other) {
-  return byPlace.compare(one.zone, other.zone) || byPlace.compare(one.name, other.name) || (one.id < other.id ? -1 : 1);
+  return collator.compare(one.zone, other.zone) || collator.compare(one.name, other.name) || (one.id < other.id ? -1 : 1);
 }
 
 function tags(member) {
   return Object.entries(member.tags ?? {}).map(tag => tag.join('=')).join(', ');
 }
 
-export function fill(home, shown) {
+export function fill(container, shown) {
   const dots = make('canvas', {role: 'img'});
   const lines = make('canvas', {'aria-hidden': 'true'});
   const pointed = make('p', {class: 'pointed faint', 'aria-hidden': 'true'});
@@ -30,10 +30,10 @@ export function fill(home, shown) {
   const rows = make('tbody');
   const rest = make('p', {class: 'faint'});
   const counts = Object.fromEntries(['alive', 'suspect', 'dead', 'left'].map(status => [status, make('b')]));
-  home.append(
+  container.append(
     make('div', {class: 'ring'}, dots, lines), pointed,
     make('ul', {class: 'legend'}, ...Object.entries(counts).map(([status, count]) => make('li', {class: status}, count, ' ' + status)),
-      make('li', {class: 'write'}, 'a write that arrives at this agent, from the one that wrote it')),
+      make('li', {class: 'write'}, 'a write travelling from its author to this agent')),
     make('label', {for: 'member'}, 'Find members'), filter,
     table('list of members', COLUMNS, rows),
     rest, command('members'));
@@ -50,8 +50,8 @@ export function fill(home, shown) {
     rewrite(rows, found.slice(0, LISTED_MAX).map(member => ({kind: member.status,
       texts: [member.name + (member.self ? ' (this agent)' : ''), member.status, member.zone, tags(member), member.address, member.id]})),
     () => make('tr', {}, make('th', {scope: 'row'}), COLUMNS.slice(1).map(() => make('td'))));
-    rest.textContent = found.length === 0 ? 'No member is like that.'
-      : found.length > LISTED_MAX ? 'and ' + number(found.length - LISTED_MAX) + ' more: type to find them' : '';
+    rest.textContent = found.length === 0 ? 'No member matches.'
+      : found.length > LISTED_MAX ? 'and ' + number(found.length - LISTED_MAX) + ' more: type to filter' : '';
   }
 
   function show() {
@@ -64,7 +64,7 @@ export function fill(home, shown) {
     }
     const here = order.filter(member => member.status !== 'left');
     ring.show(here, groups.leader());
-    dots.setAttribute('aria-label', plural(here.length, 'member') + ' in a ring; the list below says the same');
+    dots.setAttribute('aria-label', plural(here.length, 'member') + ' in a ring; the list below has the same information');
     for (const [status, count] of Object.entries(counts)) {
       count.textContent = number(order.filter(member => member.status === status).length);
     }

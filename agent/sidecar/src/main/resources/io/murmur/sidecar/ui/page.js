@@ -1,5 +1,4 @@
-// The page of the swarm, from top to bottom. A panel is a module with a title and a function that fills its section; a new one
-// only needs a line in this list.
+// The entry point. A panel is a module with an id, a title and a fill function. To add one, import it and list it in PANELS.
 import * as events from './events.js';
 import * as groups from './groups.js';
 import * as keys from './keys.js';
@@ -8,70 +7,70 @@ import * as patterns from './patterns.js';
 import * as services from './services.js';
 import * as votes from './votes.js';
 import * as writes from './writes.js';
-import {ask, useToken} from './agent.js';
+import {fetchJson, useToken} from './agent.js';
 import {make} from './elements.js';
 import * as headline from './headline.js';
 import * as swarm from './swarm.js';
 
 const PANELS = [members, patterns, services, groups, writes, keys, votes, events];
-/** A page that was out of sight for so long stops watching. */
-const UNSEEN_MILLIS = 5_000;
+/** A page that has been hidden for this long stops its watches. */
+const HIDDEN_MILLIS = 5_000;
 
-const door = document.getElementById('door');
+const login = document.getElementById('login');
 const token = document.getElementById('token');
-const refused = document.getElementById('refused');
+const rejected = document.getElementById('rejected');
 
 function build() {
-  const home = document.getElementById('panels');
+  const container = document.getElementById('panels');
   for (const {title, id, fill} of PANELS) {
     const body = make('div');
     const section = make('section', {id, 'aria-labelledby': id + '-title', hidden: true},
       make('h2', {id: id + '-title'}, title), body);
-    home.append(section);
-    // A panel shows itself once it has something to show.
+    container.append(section);
+    // A panel stays hidden until it has content.
     fill(body, shown => section.hidden = !shown);
   }
 }
 
-async function enter() {
+async function connect() {
   try {
-    const version = await ask('version');
-    door.hidden = true;
-    headline.introduce(version);
-    swarm.begin();
+    const version = await fetchJson('version');
+    login.hidden = true;
+    headline.showAgent(version);
+    swarm.start();
   } catch (error) {
     headline.fail(error);
     if (error.status === 401) {
-      refused.textContent = token.value ? error.message : '';
-      door.hidden = false;
+      rejected.textContent = token.value ? error.message : '';
+      login.hidden = false;
       token.focus();
     } else {
-      setTimeout(enter, 2_000);
+      setTimeout(connect, 2_000);
     }
   }
 }
 
-door.addEventListener('submit', event => {
+login.addEventListener('submit', event => {
   event.preventDefault();
   useToken(token.value.trim());
-  enter();
+  connect();
 });
 
-let unseen;
+let hiddenTimer;
 document.addEventListener('visibilitychange', () => {
-  clearTimeout(unseen);
+  clearTimeout(hiddenTimer);
   if (document.hidden) {
-    unseen = setTimeout(swarm.end, UNSEEN_MILLIS);
-  } else if (door.hidden) {
-    swarm.begin();
+    hiddenTimer = setTimeout(swarm.stop, HIDDEN_MILLIS);
+  } else if (login.hidden) {
+    swarm.start();
   }
 });
 
 swarm.on('state', error => {
   if (error?.status === 401) {
-    enter();
+    connect();
   }
 });
-headline.begin();
+headline.start();
 build();
-enter();
+connect();

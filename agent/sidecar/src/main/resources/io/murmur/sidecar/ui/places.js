@@ -1,31 +1,30 @@
-// Where the dots of a ring are.
+// Lays out the dots of the member ring.
 
-/** Returns the radii of rings with so much room between them that all dots fit, or null if they do not. */
-function rings(count, radius, hole, room) {
+/** Returns the radii of the rings that fit all dots at this spacing, or null if they do not fit. */
+function rings(count, radius, hole, spacing) {
   const radii = [];
   let left = count;
-  for (let r = radius; left > 0; r -= room) {
+  for (let r = radius; left > 0; r -= spacing) {
     if (r < hole) {
       return null;
     }
     radii.push(r);
-    left -= Math.floor(2 * Math.PI * r / room);
+    left -= Math.floor(2 * Math.PI * r / spacing);
   }
   return radii;
 }
 
 /**
- * Places dots in as few rings as they need, and in the order of their angles: dots beside each other in the list are beside each
- * other in the picture.
+ * Places dots on as few rings as possible, sorted by angle so that neighbours in the list are neighbours in the picture.
  *
- * @return the places, and the room that each dot has
+ * @return the positions, and the spacing between dots
  */
 export function places(count, radius, hole, most) {
-  let room = most;
-  let radii = rings(count, radius, hole, room);
+  let spacing = most;
+  let radii = rings(count, radius, hole, spacing);
   while (radii === null) {
-    room *= 0.97;
-    radii = rings(count, radius, hole, room);
+    spacing *= 0.97;
+    radii = rings(count, radius, hole, spacing);
   }
   const length = radii.reduce((sum, r) => sum + r, 0);
   const all = [];
@@ -41,5 +40,5 @@ export function places(count, radius, hole, most) {
     }
     placed = upTo;
   }
-  return {all: all.sort((one, other) => one.angle - other.angle), room};
+  return {all: all.sort((one, other) => one.angle - other.angle), spacing};
 }

@@ -3,12 +3,12 @@ import {places} from './places.js';
 import {shorten} from './elements.js';
 
 const NAMES_MAX = 24;
-const ROOM_MAX = 34;
+const SPACING_MAX = 34;
 const FLIGHT_MILLIS = 700;
-/** The length of a moving line, as a share of its way. */
+/** The length of a moving line, as a fraction of its path. */
 const TRAIL = 0.25;
 const FLIGHTS_MAX = 200;
-/** A large ring is drawn anew so often at most; the lines move at every frame. */
+/** The minimum interval between redraws of a large ring. The lines still move in every frame. */
 const DRAW_MILLIS = 100;
 const LARGE = 2_000;
 const STILL = matchMedia('(prefers-reduced-motion: reduce)');
@@ -18,7 +18,7 @@ export class Ring {
   #lines;
   #members = [];
   #places = new Map();
-  #room = ROOM_MAX;
+  #spacing = SPACING_MAX;
   #flights = [];
   #colours = {};
   #marked = null;
@@ -27,7 +27,7 @@ export class Ring {
   #due = false;
   #size = {width: 0, height: 0, scale: 1};
 
-  /** @param dots a canvas, and @param lines another one above it */
+  /** Takes two stacked canvases: one for the dots, and one above it for the lines. */
   constructor(dots, lines) {
     this.#dots = dots;
     this.#lines = lines;
@@ -36,7 +36,7 @@ export class Ring {
     this.#fit();
   }
 
-  /** Shows these members, which are in the order of the ring. */
+  /** Shows the members, which must be in ring order. */
   show(members, leader) {
     const moved = members.length !== this.#members.length
       || members.some((member, i) => member.id !== this.#members[i].id || member.name !== this.#members[i].name);
@@ -49,18 +49,18 @@ export class Ring {
     this.#draw();
   }
 
-  /** Has a write fly from one member to another. Without a place for one of them there is nothing to see. */
+  /** Animates a write from one member to another, if both are on the ring. */
   fly(from, to) {
-    const begin = this.#places.get(from);
+    const start = this.#places.get(from);
     const end = this.#places.get(to);
-    if (!begin || !end || document.hidden || STILL.matches) {
+    if (!start || !end || document.hidden || STILL.matches) {
       return;
     }
     if (this.#flights.length === 0) {
       requestAnimationFrame(now => this.#frame(now));
     }
     if (this.#flights.length < FLIGHTS_MAX) {
-      this.#flights.push({begin, end, since: performance.now()});
+      this.#flights.push({start, end, since: performance.now()});
     }
   }
 
@@ -69,7 +69,7 @@ export class Ring {
     const left = x - this.#size.width / 2;
     const down = y - this.#size.height / 2;
     let best = null;
-    let least = Math.max(12, this.#room) ** 2 / 2;
+    let least = Math.max(12, this.#spacing) ** 2 / 2;
     for (const member of this.#members) {
       const place = this.#places.get(member.id);
       const distance = (place.x - left) ** 2 + (place.y - down) ** 2;
@@ -112,13 +112,13 @@ export class Ring {
 
   #place() {
     if (this.#size.width === 0) {
-      return; // it is not to be seen yet
+      return; // not visible yet
     }
     const named = this.#isNamed();
-    // The names stand around the ring, so they need room beside it.
+    // Leave a margin for the names around the ring.
     const radius = named ? Math.min(this.#size.height / 2 - 44, this.#size.width / 2 - 76) : this.#size.height / 2 - 8;
-    const {all, room} = places(this.#members.length, radius, radius * 0.36, ROOM_MAX);
-    this.#room = room;
+    const {all, spacing} = places(this.#members.length, radius, radius * 0.36, SPACING_MAX);
+    this.#spacing = spacing;
     this.#places = new Map(this.#members.map((member, i) => [member.id, all[i]]));
   }
 
@@ -143,7 +143,7 @@ export class Ring {
     }), Math.max(0, wait));
   }
 
-  #begin(canvas) {
+  #clear(canvas) {
     const context = canvas.getContext('2d');
     const {width, height, scale} = this.#size;
     context.setTransform(scale, 0, 0, scale, 0, 0);
@@ -156,8 +156,8 @@ export class Ring {
     if (this.#size.width === 0) {
       return;
     }
-    const context = this.#begin(this.#dots);
-    const size = Math.max(1.2, Math.min(9, this.#room * 0.36));
+    const context = this.#clear(this.#dots);
+    const size = Math.max(1.2, Math.min(9, this.#spacing * 0.36));
     for (const status of ['alive', 'suspect', 'dead']) {
       context.fillStyle = this.#colours[status];
       context.beginPath();
@@ -181,7 +181,7 @@ export class Ring {
     }
   }
 
-  /** Tells a status by its shape as well, for people who do not see the colours. */
+  /** Encodes the status in the shape too, for colour-blind users. */
   #shape(context, {x, y}, status, size) {
     if (status === 'alive' && size < 3) {
       context.rect(x - size, y - size, 2 * size, 2 * size);
@@ -222,25 +222,25 @@ export class Ring {
       const side = Math.abs(x) < 12 ? 'center' : x > 0 ? 'left' : 'right';
       context.textAlign = side;
       const away = side === 'center' ? 1.6 * far : far;
-      const room = side === 'center' ? 30 : Math.floor((this.#size.width / 2 - Math.abs(x) - size - 12) / 7);
-      if (room >= 3) {
-        context.fillText(shorten(member.name, room), x * (1 + far), y * (1 + away));
+      const characters = side === 'center' ? 30 : Math.floor((this.#size.width / 2 - Math.abs(x) - size - 12) / 7);
+      if (characters >= 3) {
+        context.fillText(shorten(member.name, characters), x * (1 + far), y * (1 + away));
       }
     }
   }
 
-  /** Draws all lines as one, since each stroke costs more than its length. */
+  /** Draws all lines as one path, because each stroke has a fixed cost. */
   #frame(now) {
-    const context = this.#begin(this.#lines);
+    const context = this.#clear(this.#lines);
     this.#flights = this.#flights.filter(flight => now - flight.since < FLIGHT_MILLIS);
     context.strokeStyle = this.#colours.write;
     context.lineWidth = 2;
     context.beginPath();
-    for (const {begin, end, since} of this.#flights) {
+    for (const {start, end, since} of this.#flights) {
       const head = Math.max(0, (now - since) / FLIGHT_MILLIS);
       const tail = Math.max(0, head - TRAIL);
-      context.moveTo(begin.x + (end.x - begin.x) * tail, begin.y + (end.y - begin.y) * tail);
-      context.lineTo(begin.x + (end.x - begin.x) * head, begin.y + (end.y - begin.y) * head);
+      context.moveTo(start.x + (end.x - start.x) * tail, start.y + (end.y - start.y) * tail);
+      context.lineTo(start.x + (end.x - start.x) * head, start.y + (end.y - start.y) * head);
     }
     context.stroke();
     if (this.#flights.length > 0) {

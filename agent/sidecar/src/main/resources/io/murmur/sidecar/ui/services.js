@@ -1,5 +1,5 @@
-// The services of the swarm: where each is, and why one is not healthy.
-import {ask} from './agent.js';
+// The services of the swarm: their instances, and why any are unhealthy.
+import {fetchJson} from './agent.js';
 import {command, make, number, refill, table} from './elements.js';
 import * as headline from './headline.js';
 import * as swarm from './swarm.js';
@@ -10,47 +10,47 @@ export const title = 'Services';
 const READ_MILLIS = 500;
 const SHOWN_MAX = 100;
 
-function place(instance) {
+function instanceRow(instance) {
   return make('tr', {class: instance.healthy ? 'alive' : 'dead'},
     make('th', {scope: 'row'}, instance.address + ':' + instance.port),
-    make('td', {}, instance.healthy ? 'healthy' : 'not healthy'),
+    make('td', {}, instance.healthy ? 'healthy' : 'unhealthy'),
     make('td', {}, instance.agentName || instance.agent), make('td', {}, instance.zone),
     make('td', {class: 'value'}, instance.reason ?? ''));
 }
 
-/** A service to unfold. Its places are asked for when a person wants them. */
+/** Renders a collapsible service. Its instances are fetched when it is expanded. */
 function describe({name, healthy, instances}, open) {
   const rows = make('tbody');
   const read = async event => {
     if (event.target.open) {
       try {
-        const found = await ask('services/' + encodeURIComponent(name) + '?health=any');
-        rows.replaceChildren(...found.instances.map(place));
+        const found = await fetchJson('services/' + encodeURIComponent(name) + '?health=any');
+        rows.replaceChildren(...found.instances.map(instanceRow));
       } catch (error) {
         rows.replaceChildren(make('tr', {}, make('td', {}, error.message)));
       }
     }
   };
   return make('details', {'data-name': name, class: healthy === 0 ? 'headless' : '', open, toggle: read},
-    make('summary', {}, name + ': healthy at ' + number(healthy) + ' of ' + number(instances)),
-    table('where ' + name + ' is', ['place', 'health', 'agent', 'zone', 'why'], rows),
+    make('summary', {}, name + ': ' + number(healthy) + ' of ' + number(instances) + ' healthy'),
+    table('instances of ' + name, ['address', 'health', 'agent', 'zone', 'reason'], rows),
     command('service', 'find', name, '--all'));
 }
 
-export function fill(home, shown) {
+export function fill(container, shown) {
   const list = make('div');
-  home.append(list, command('service', 'list'));
+  container.append(list, command('service', 'list'));
   let waiting = false;
 
   async function read() {
     waiting = false;
     try {
-      const {services} = await ask('services');
+      const {services} = await fetchJson('services');
       const open = new Set([...list.querySelectorAll('details[open]')].map(one => one.dataset.name));
       const order = services.sort((one, other) => (one.healthy > 0) - (other.healthy > 0));
       refill(list, order.slice(0, SHOWN_MAX).map(service => describe(service, open.has(service.name))));
       headline.warn('services', services.filter(service => service.healthy === 0).slice(0, 3).map(({name}) => ({
-        title: name + ' is healthy nowhere', reason: '', todo: 'The command says why:', commands: [['service', 'find', name, '--all']]})));
+        title: name + ' has no healthy instance', reason: '', remedy: 'See the reasons with:', commands: [['service', 'find', name, '--all']]})));
       shown(services.length > 0);
     } catch {
       shown(false);
@@ -64,7 +64,7 @@ export function fill(home, shown) {
     }
   }
 
-  // A service is an entry of its agent, and gone with that.
+  // A service is an entry of its agent, and disappears with that agent.
   swarm.on('entry', ({entry}) => /^murmur\/(service\/|absent)/.test(entry.name ?? '') && soon());
   swarm.on('members', soon);
 }

@@ -1,39 +1,39 @@
-// What the agent knows of its swarm: its members now, and every change as the agent learns of it.
-import {ask, Watch} from './agent.js';
+// The agent's view of the swarm: the current members, and a feed of changes.
+import {fetchJson, Watch} from './agent.js';
 import {isOwn} from './entries.js';
 
 const listeners = {members: [], entry: [], state: [], watching: [], beat: []};
 
-/** The agent forgets members that left long ago. The page does when so many have come that it reads all anew. */
-const COME_MAX = 1_000;
-/** After a change of tags the page reads all members anew: after this time, or a millisecond for each member. */
+/** The agent forgets members that left long ago. The page catches up by reloading after this many new members. */
+const NEW_MEMBERS_MAX = 1_000;
+/** The minimum delay before reloading the members. A large swarm waits a millisecond per member. */
 const READ_MILLIS = 500;
 
 export const members = new Map();
 export let self = null;
-/** Grows when a member comes, or gets another name or zone: lists of members are in another order then. */
+/** Incremented when the sort order may have changed: a member was added, renamed or moved to another zone. */
 export let order = 0;
 let read = 0;
 
 /**
- * Calls a listener for each piece of news of a kind: "members" when some have changed, "entry" for each one that was written here
- * or arrived, "state" with null when the agent answers and with an error when it does not, and "watching" when the page begins or
- * ends to follow the agent. "beat" comes every few seconds while the agent answers, for what has no watch.
+ * Subscribes to a topic. "members": some members changed. "entry": an entry was written or received. "state": null if the agent
+ * responds, otherwise the error. "watching": the page started or stopped its watches. "beat": fires every few seconds while the
+ * agent responds, for panels that must poll.
  */
 export function on(name, listener) {
   listeners[name].push(listener);
 }
 
-function tell(name, news) {
-  listeners[name].forEach(listener => listener(news));
+function emit(name, detail) {
+  listeners[name].forEach(listener => listener(detail));
 }
 
-function keep(member) {
+function update(member) {
   const before = members.get(member.id);
   if (before?.name !== member.name || before?.zone !== member.zone) {
     order++;
   }
-  member.tags ??= before?.tags; // a change of a member says nothing of its tags
+  member.tags ??= before?.tags; // member changes do not include tags
   members.set(member.id, member);
   if (member.self) {
     self = member;
@@ -42,21 +42,21 @@ function keep(member) {
 
 async function readAll() {
   try {
-    const document = await ask('members');
+    const document = await fetchJson('members');
     members.clear();
     order++;
-    document.members.forEach(keep);
+    document.members.forEach(update);
     read = members.size;
-    tell('members');
-    tell('state', null);
+    emit('members');
+    emit('state', null);
   } catch (error) {
-    tell('state', error);
+    emit('state', error);
   }
 }
 
 let waiting = false;
 
-/** Reads all members anew, for changes that the watch does not tell. */
+/** Schedules a reload of the members, for changes that the watch does not report. */
 export function readSoon() {
   if (!waiting) {
     waiting = true;
@@ -70,38 +70,38 @@ export function readSoon() {
 const watch = new Watch('watch?of=all&internal=show', (name, change) => {
   if (name === 'change') {
     if (change.member) {
-      keep(change.member);
-      if (members.size > read + COME_MAX) {
+      update(change.member);
+      if (members.size > read + NEW_MEMBERS_MAX) {
         read = members.size;
         readAll();
       }
-      tell('members');
+      emit('members');
     } else {
       if (isOwn(change.entry) && change.entry.name === 'murmur/tags') {
         readSoon();
       }
-      tell('entry', change);
+      emit('entry', change);
     }
   } else {
     readAll();
   }
-}, error => tell('state', error));
+}, error => emit('state', error));
 
-export function begin() {
-  watch.begin();
-  tell('watching', true);
+export function start() {
+  watch.start();
+  emit('watching', true);
 }
 
 export function beat() {
-  tell('beat');
+  emit('beat');
 }
 
-export function end() {
-  watch.end();
-  tell('watching', false);
+export function stop() {
+  watch.stop();
+  emit('watching', false);
 }
 
-/** Returns what people call an agent. */
+/** Returns an agent's name, or its id if the name is unknown. */
 export function nameOf(id) {
   return members.get(id)?.name || id;
 }

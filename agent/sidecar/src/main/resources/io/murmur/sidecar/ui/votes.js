@@ -1,5 +1,5 @@
 // Questions to the voters, and what they decided. Only a swarm with an authority has voters.
-import {ask} from './agent.js';
+import {fetchJson} from './agent.js';
 import {command, make, number, plural, refill} from './elements.js';
 import {isOwn} from './entries.js';
 import * as swarm from './swarm.js';
@@ -22,25 +22,25 @@ function describe(question, epoch) {
     command(...(open && !question.answer ? ['vote', question.id.slice(0, 8), question.choices[0].name] : ['decisions', question.id.slice(0, 8)])));
 }
 
-export function fill(home, shown) {
+export function fill(container, shown) {
   const voters = make('p');
   const list = make('ul', {class: 'questions'});
-  home.append(voters, list, command('questions'), command('voters'));
+  container.append(voters, list, command('questions'), command('voters'));
   let waiting = false;
-  /** Whether this swarm decides nothing. That takes another configuration, and so a start of the agent. */
+  /** Whether voting is disabled. Enabling it requires a restart of the agent. */
   let none = false;
 
   async function read() {
     waiting = false;
     try {
-      const {epoch, questions} = await ask('questions');
+      const {epoch, questions} = await fetchJson('questions');
       voters.textContent = epoch
         ? plural(epoch.voters, 'voter') + ', ' + (epoch.failures === 0 ? 'none' : number(epoch.failures)) + ' of which may fail'
         : 'There are no voters yet.';
       refill(list, questions.slice(0, SHOWN_MAX).map(question => describe(question, epoch)));
       shown(true);
       if (questions.some(question => question.status === 'open')) {
-        soon(); // answers reach the agent without a change that the page could watch
+        soon(); // ballots do not appear in the watch, so poll
       }
     } catch (error) {
       none = error.status === 404;

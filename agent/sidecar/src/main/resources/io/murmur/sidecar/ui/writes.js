@@ -1,5 +1,5 @@
 // Writes as they arrive, and how far the latest of them has spread.
-import {ask} from './agent.js';
+import {fetchJson} from './agent.js';
 import {Delays} from './delays.js';
 import {command, make, number, plural, rewrite, shorten, span, table} from './elements.js';
 import {brief, isOwn, label, path} from './entries.js';
@@ -10,26 +10,26 @@ export const title = 'Writes as they spread';
 
 const ROWS = 8;
 const SHOW_MILLIS = 500;
-const ASK_MILLIS = 200;
-/** The page loses interest in a write that has not reached all after so many questions. */
-const ASKS_MAX = 50;
+const POLL_MILLIS = 200;
+/** The page stops tracking a write that has not reached every member after this many polls. */
+const POLLS_MAX = 50;
 
-export function fill(home, shown) {
-  const what = make('p', {class: 'spread'}, 'None has come since the page was opened.');
-  const meter = make('progress', {max: '1', value: '0', 'aria-label': 'estimated share of the members that hold the latest write'});
+export function fill(container, shown) {
+  const what = make('p', {class: 'spread'}, 'No writes since the page was opened.');
+  const meter = make('progress', {max: '1', value: '0', 'aria-label': 'estimated share of the members that have the latest write'});
   const rows = make('tbody');
-  const chart = make('figure', {}, make('figcaption', {}, 'From the writing of an entry to its arrival at this agent'));
+  const chart = make('figure', {}, make('figcaption', {}, 'Delay from a write to its arrival at this agent'));
   const rate = make('p', {class: 'faint'});
-  home.append(what, meter, table('latest writes', ['key', 'value', 'written by', 'arrived after'], rows),
-  rate, chart, make('p', {class: 'faint'}, 'The time is taken with two clocks, that of the writer and that of this agent. '
-    + 'How many others hold a write is an estimate: the agent counts those that it has met since.'), command('watch'));
+  container.append(what, meter, table('latest writes', ['key', 'value', 'written by', 'arrived after'], rows),
+  rate, chart, make('p', {class: 'faint'}, 'Delays are measured across two clocks, those of the writer and this agent. '
+    + 'The spread is estimated from the members that this agent has gossiped with since the write.'), command('watch'));
   const delays = new Delays(chart);
   let latest = [];
   let arrived = 0;
   let following = false;
 
   function show() {
-    rewrite(rows, latest.map(({entry, delayMillis, ended}) => ({texts: [shorten(label(entry), 40), ended ? 'ended' : brief(entry),
+    rewrite(rows, latest.map(({entry, delayMillis, ended}) => ({texts: [shorten(label(entry), 40), ended ? 'expired' : brief(entry),
       shorten(swarm.nameOf(entry.owner), 30), entry.owner === swarm.self?.id ? 'written here' : span(delayMillis)]})),
     () => make('tr', {}, make('th', {scope: 'row'}), make('td', {class: 'value'}), make('td'), make('td')));
   }
@@ -37,19 +37,19 @@ export function fill(home, shown) {
   async function follow(entry) {
     following = true;
     try {
-      for (let i = 0; i < ASKS_MAX && !document.hidden; i++) {
-        const {share, samples, ageMillis} = await ask(path('convergence', entry, {scope: entry.scope}));
+      for (let i = 0; i < POLLS_MAX && !document.hidden; i++) {
+        const {share, samples, ageMillis} = await fetchJson(path('convergence', entry, {scope: entry.scope}));
         meter.value = share;
         what.textContent = shorten(label(entry), 40) + (share === 1
-          ? ' is on all members, as far as this agent can tell'
-          : ' is on about ' + number(100 * share) + ' % of the members, ' + span(ageMillis) + ' after its writing (' + plural(samples, 'member') + ' met)');
+          ? ' appears to be on all members'
+          : ' is on about ' + number(100 * share) + ' % of the members, ' + span(ageMillis) + ' after the write (' + plural(samples, 'member') + ' sampled)');
         if (share === 1) {
           break;
         }
-        await new Promise(resolve => setTimeout(resolve, ASK_MILLIS));
+        await new Promise(resolve => setTimeout(resolve, POLL_MILLIS));
       }
     } catch {
-      what.textContent = ''; // the entry is gone, or the agent is
+      what.textContent = ''; // the entry is gone, or the agent is unreachable
     }
     following = false;
   }

@@ -15,6 +15,7 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,7 +29,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
-import io.murmur.sidecar.testing.TestSwarm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,7 +55,8 @@ class HandlersIT {
     }
 
     private Sidecar start(String name, String handlers) {
-        return swarm.start("{agent: {name: %s}, api: {enabled: false}, events: {handlers: [%s]}}".formatted(name, handlers));
+        return swarm.start(
+                "{agent: {name: %s}, api: {enabled: false}, events: {handlers: [%s]}}".formatted(name, handlers));
     }
 
     private static void send(Node node, String name, String payload) {
@@ -79,24 +80,23 @@ class HandlersIT {
                 "mv " + output + ".part " + output);
         String handlers = "{on: event, name: deploy, run: [%s, '$(touch %s/harm)']}".formatted(script, directory);
         Sidecar ada = start("ada", "");
-start("ben", handlers);
-swarm.awaitMembers();
-            send(ada.node(), "other", "");
-            String harm = "'; touch " + directory + "/harm; $(touch " + directory + "/harm) \"\n";
-            send(ada.node(), "deploy", harm);
-            List<String> lines =
-                    await(output, text -> text.endsWith("}\n")).lines().toList();
-            String owner = HexFormat.of().toHexDigits(ada.node().self().id());
-            assertEquals(
-                    List.of(
-                            "MURMUR_NAME=deploy",
-                            "MURMUR_ON=event",
-                            "MURMUR_OWNER=" + owner,
-                            "$(touch " + directory + "/harm)"),
-                    lines.subList(0, 4));
-            assertTrue(lines.get(4).contains("\"payload\":\"'; touch "), lines.get(4));
-            assertEquals(5, lines.size());
-            assertFalse(Files.exists(directory.resolve("harm")));
+        start("ben", handlers);
+        swarm.awaitMembers();
+        send(ada.node(), "other", "");
+        String harm = "'; touch " + directory + "/harm; $(touch " + directory + "/harm) \"\n";
+        send(ada.node(), "deploy", harm);
+        List<String> lines = await(output, text -> text.endsWith("}\n")).lines().toList();
+        String owner = HexFormat.of().toHexDigits(ada.node().self().id());
+        assertEquals(
+                List.of(
+                        "MURMUR_NAME=deploy",
+                        "MURMUR_ON=event",
+                        "MURMUR_OWNER=" + owner,
+                        "$(touch " + directory + "/harm)"),
+                lines.subList(0, 4));
+        assertTrue(lines.get(4).contains("\"payload\":\"'; touch "), lines.get(4));
+        assertEquals(5, lines.size());
+        assertFalse(Files.exists(directory.resolve("harm")));
     }
 
     @Test
@@ -111,17 +111,17 @@ swarm.awaitMembers();
                 .reduce((one, other) -> one + ", " + other)
                 .orElseThrow();
         Sidecar ada = start("ada", handlers);
-Sidecar ben = start("ben", "");
-swarm.awaitMembers();
-swarm.leave(ben);
-            await(output, text -> text.equals("member-left ben\n"));
-            ada.node().troubles().begin(Trouble.MEMORY, "full");
+        Sidecar ben = start("ben", "");
+        swarm.awaitMembers();
+        swarm.leave(ben);
+        await(output, text -> text.equals("member-left ben\n"));
+        ada.node().troubles().begin(Trouble.MEMORY, "full");
 
-            ada.node().troubles().end(Trouble.MEMORY, "not full");
-            assertEquals(
-                    "member-left ben\ntrouble memory\ntrouble-ended memory\n",
-                    await(output, text -> text.lines().count() == 3),
-                    "a shared command runs in the order of the changes");
+        ada.node().troubles().end(Trouble.MEMORY, "not full");
+        assertEquals(
+                "member-left ben\ntrouble memory\ntrouble-ended memory\n",
+                await(output, text -> text.lines().count() == 3),
+                "a shared command runs in the order of the changes");
     }
 
     @Test
@@ -138,7 +138,7 @@ swarm.leave(ben);
         HttpRequest scrape = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
                 .build();
         swarm.start(yaml);
-try (HttpClient http = HttpClient.newHttpClient()) {
+        try (HttpClient http = HttpClient.newHttpClient()) {
             for (String series : List.of(
                     "murmur_handler_runs_total.*failed.* 1.0",
                     "murmur_service_instances.*unhealthy.* 1.0",

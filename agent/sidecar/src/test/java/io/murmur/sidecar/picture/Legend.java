@@ -46,7 +46,8 @@ final class Legend {
             double width = Math.min(bounds.getWidth() * 0.45, widest() + 24 + figures.size() * COLUMN);
             double x = bounds.getMaxX() - width;
             table(new Rectangle2D.Double(x, bounds.getY(), width, bounds.getHeight()), table);
-            return new Rectangle2D.Double(bounds.getX(), bounds.getY(), bounds.getWidth() - width - 8, bounds.getHeight());
+            return new Rectangle2D.Double(
+                    bounds.getX(), bounds.getY(), bounds.getWidth() - width - 8, bounds.getHeight());
         }
         List<Item> items = items(bounds);
         int rows = 1 + (table ? all.size() : items.getLast().row());
@@ -123,7 +124,8 @@ final class Legend {
     private void more(Rectangle2D bounds, int count) {
         String text = "▼ " + count + " more";
         double width = Picture.width(text, SIZE) + 10;
-        picture.box(new Rectangle2D.Double(bounds.getMaxX() - width, bounds.getMaxY() - ROW, width, ROW), Palette.PANEL);
+        picture.box(
+                new Rectangle2D.Double(bounds.getMaxX() - width, bounds.getMaxY() - ROW, width, ROW), Palette.PANEL);
         picture.text(bounds.getMaxX(), bounds.getMaxY() - 3, text, SIZE, Palette.named("red"), Anchor.END);
     }
 

@@ -24,7 +24,8 @@ final class Svg {
                 .append("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + Picture.WIDTH + " " + height)
                 .append("\" width=\"" + Picture.WIDTH + "\" height=\"" + height)
                 .append("\" font-family=\"" + FONTS + "\" fill=\"none\" stroke-linejoin=\"round\">\n")
-                .append("<path fill=\"" + Palette.BACKGROUND + "\" d=\"M0,0H" + Picture.WIDTH + "V" + height + "H0z\"/>\n");
+                .append("<path fill=\"" + Palette.BACKGROUND + "\" d=\"M0,0H" + Picture.WIDTH + "V" + height
+                        + "H0z\"/>\n");
         picture.marks().forEach(svg::write);
         return svg.out.append("</svg>\n").toString();
     }
