@@ -44,7 +44,7 @@ final class Readiness {
 
     private static void pause() {
         try {
-            var unused = new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             throw MurmurException.interrupted(e);
         }
