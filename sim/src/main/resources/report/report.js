@@ -8,7 +8,7 @@
   const spread = data.spread;
   const charts = [];
 
-  // Text from scenarios and files only ever becomes text, never markup.
+  // Strings from scenarios and files are inserted as text nodes, never as markup.
   function make(tag, attributes, ...children) {
     const element = document.createElement(tag);
     Object.entries(attributes || {}).forEach(([name, value]) => element.setAttribute(name, value));
@@ -40,8 +40,8 @@
     return fine(value / unit[1]) + ' ' + unit[0];
   }
 
-  /** How long something took: in rounds, if agents act in rounds. */
-  function taken(millis) {
+  /** Formats a duration; in rounds for lockstep timing. */
+  function duration(millis) {
     return spread.unit === 'ms' ? time(millis) : rounds(Math.round(millis / details.roundMillis));
   }
 
@@ -68,7 +68,7 @@
     report.append(make('section', {}, make('h2', {}, title), ...children));
   }
 
-  /** A table. Columns whose title begins with a dot hold words, and are aligned to the left. */
+  /** Builds a table. A leading dot in a title marks a left-aligned text column. */
   function table(columns, rows) {
     const isWord = column => column.startsWith('.');
     const cell = (tag, column, content) =>
@@ -80,12 +80,12 @@
           make('tr', {}, row.map((content, i) => cell('td', columns[i], String(content))))))));
   }
 
-  /** Steps between the marks of an axis that counts rounds. */
+  /** Tick increments for an axis that counts rounds. */
   const whole = [1, 10, 100, 1000, 10000, 100000].flatMap(unit => [unit, 2 * unit, 5 * unit]);
 
   const colour = name => () => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
-  /** A chart over time. The arrow keys move its cursor, and the legend tells the values there. */
+  /** Builds a time chart. The arrow keys move its cursor, and the legend shows the values under it. */
   function chart(caption, times, unit, lines, format, top) {
     const host = make('div', {class: 'chart', tabindex: 0, role: 'img', 'aria-label': caption});
     const axis = {stroke: colour('--faint'), grid: {stroke: colour('--line'), width: 1}, ticks: {stroke: colour('--line')}};
@@ -132,7 +132,7 @@
     });
   }
 
-  // --- what it says ------------------------------------------------------------------------------------------------
+  // --- sections -----------------------------------------------------------------------------------------------------
 
   function verdict() {
     const failed = runs.filter(run => run.violations.length > 0);
@@ -172,17 +172,17 @@
       make('p', {class: 'faint'}, [
         'Murmur ' + data.version,
         data.settings.timing === 'lockstep' ? 'synchronous rounds' : 'network timing',
-        chosen.fanout === 0 ? 'contacts tuned by the agents' : plural(chosen.fanout, 'contact') + ' a round',
+        chosen.fanout === 0 ? 'adaptive fanout' : 'fanout ' + chosen.fanout,
         percent(chosen.loss) + ' loss',
         runs.length === 1 ? 'seed ' + chosen.seed : 'seeds ' + runs[0].seed + ' to ' + runs[runs.length - 1].seed,
       ].join(' · ')),
       verdict(),
       make('div', {class: 'figures'},
         spread.updates === 0 ? null : figure(span(all.median), spread.updates === 1
-          ? 'until all agents held the update' : 'until all agents held an update, median'),
-        spread.updates < 2 ? null : figure(span(all.most), 'for the slowest update that reached all'),
-        figure(fine(mean('datagramsPerAgent')), 'datagrams sent by an agent since the first write'),
-        figure(bytes(mean('bytesPerAgent')), 'sent by an agent since then'),
+          ? 'to reach all agents' : 'to reach all agents, median'),
+        spread.updates < 2 ? null : figure(span(all.most), 'for the slowest update that reached all agents'),
+        figure(fine(mean('datagramsPerAgent')), 'datagrams sent per agent since the first write'),
+        figure(bytes(mean('bytesPerAgent')), 'sent per agent since the first write'),
         figure(fine(mean('swarmSeconds')) + ' s', 'simulated time')));
   }
 
@@ -195,15 +195,15 @@
       lines.push({name: spread.theory.name, values: spread.theory.shares, dashed: true});
     }
     const of = spread.updates === 1 ? 'the update' : number(spread.updates) + ' updates';
-    section('How it spread',
-      chart('Share of the live agents that hold ' + of + ', by the time since the write', spread.times,
+    section('Spread',
+      chart('Fraction of live agents that have ' + of + ', by time since the write', spread.times,
         spread.unit, lines, percent, 1),
       spread.updates === 1
-        ? table(['share of the agents', 'held it after'], spread.reached.map(row => [percent(row.share), span(row.most)]))
-        : table(['share of the agents', 'updates that came so far', 'fastest', 'median', 'slowest'],
+        ? table(['fraction of agents', 'reached after'], spread.reached.map(row => [percent(row.share), span(row.most)]))
+        : table(['fraction of agents', 'updates that reached it', 'fastest', 'median', 'slowest'],
           spread.reached.map(row => [percent(row.share), number(row.updates) + ' of ' + number(spread.updates),
             span(row.least), span(row.median), span(row.most)])),
-      spread.theory ? make('p', {class: 'faint'}, 'Theory: the expected course of push-pull gossip without loss.') : null);
+      spread.theory ? make('p', {class: 'faint'}, 'Theory: the expected spread of push-pull gossip without loss.') : null);
   }
 
   function everyRun() {
@@ -211,15 +211,15 @@
       return;
     }
     const after = value => value < 0 ? 'never' : number(value);
-    section('Each run',
-      table(['seed', 'rounds to half', 'rounds to all', 'datagrams an agent', 'bytes an agent', '.result', '.run hash'],
+    section('Runs',
+      table(['seed', 'rounds to 50 %', 'rounds to all', 'datagrams per agent', 'bytes per agent', '.result', '.run hash'],
         runs.map(run => [run.seed, after(run.rounds.p50), after(run.rounds.p100), fine(run.datagramsPerAgent),
-          bytes(run.bytesPerAgent), run.violations.length === 0 ? 'held' : plural(run.violations.length, 'violation'),
+          bytes(run.bytesPerAgent), run.violations.length === 0 ? 'passed' : plural(run.violations.length, 'violation'),
           run.runHash])));
   }
 
   const roundTimes = details.datagrams.map((_, i) => (i + 1) * details.roundsPerFigure);
-  const each = details.roundsPerFigure === 1 ? 'a round' : number(details.roundsPerFigure) + ' rounds';
+  const each = details.roundsPerFigure === 1 ? 'round' : number(details.roundsPerFigure) + ' rounds';
   const which = runs.length === 1 ? '' : ' in the run with seed ' + chosen.seed;
 
   function sum(values) {
@@ -235,9 +235,9 @@
       lines.push({name: 'lost', values: perAgent(details.lost)});
     }
     section('Datagrams' + which,
-      chart('Datagrams that an agent sends in ' + each + ', on average', roundTimes, 'round',
+      chart('Mean datagrams sent per agent per ' + each, roundTimes, 'round',
         lines, fine),
-      table(['.', 'all agents', 'an agent', 'an agent in the busiest ' + (details.roundsPerFigure === 1 ? 'round' : each)], [
+      table(['.', 'all agents', 'per agent', 'per agent in the busiest ' + each], [
         row('datagrams sent', details.datagrams, fine),
         row('datagrams lost', details.lost, fine),
         row('bytes sent', details.bytes, bytes),
@@ -249,27 +249,27 @@
       return;
     }
     section('Faults' + which,
-      table(['.what went wrong', 'first round', 'last round', 'the swarm was over it after'],
+      table(['.fault', 'first round', 'last round', 'recovered after'],
         chosen.faults.filter(fault => fault.agents > 0).map(fault => [fault.what, number(fault.from), number(fault.to - 1),
-          fault.recoveredRounds === null ? 'not seen' : rounds(fault.recoveredRounds)])),
-      make('p', {}, 'Writes that no live agent held at the end: ' + number(chosen.writesLost) + '.'));
+          fault.recoveredRounds === null ? 'not observed' : rounds(fault.recoveredRounds)])),
+      make('p', {}, 'Lost writes (on no live agent at the end): ' + number(chosen.writesLost) + '.'));
   }
 
   function deaths() {
     if (details.crashes.length === 0 && details.wronglyBelievedDead === 0) {
       return;
     }
-    const after = millis => millis < 0 ? 'not before the end' : time(millis);
-    section('Deaths' + which,
+    const after = millis => millis < 0 ? 'not detected' : time(millis);
+    section('Failure detection' + which,
       chart('Live agents', roundTimes, 'round', [{name: 'live agents', values: details.live}], number),
-      chart('How often in ' + each + ' an agent came to believe another one dead', roundTimes, 'round',
-        [{name: 'believed dead', values: details.deathsBelieved}], number),
-      table(['at', 'agents that crashed', 'believed dead by some', 'first known after', 'last agent knew after'],
+      chart('Times that one agent declared another dead, per ' + each, roundTimes, 'round',
+        [{name: 'declared dead', values: details.deathsBelieved}], number),
+      table(['at', 'crashed agents', 'detected', 'first detection after', 'last detection after'],
         details.crashes.map(wave => [time(wave.atMillis), number(wave.agents), number(wave.known),
           after(wave.firstMillis), after(wave.lastMillis)])),
       make('p', {}, details.wronglyBelievedDead === 0
-        ? 'No agent was believed dead that had never crashed.'
-        : 'Agents that had never crashed were believed dead ' + number(details.wronglyBelievedDead) + ' times.'));
+        ? 'No agent that had never crashed was declared dead.'
+        : 'Agents that had never crashed were declared dead ' + number(details.wronglyBelievedDead) + ' times.'));
   }
 
   function elections() {
@@ -277,18 +277,18 @@
       return;
     }
     section('Elections' + which,
-      chart('Elections won in ' + each, roundTimes, 'round', [{name: 'elections', values: details.elections}], number),
+      chart('Elections won per ' + each, roundTimes, 'round', [{name: 'elections', values: details.elections}], number),
       make('p', {}, plural(details.electionCount, 'election')
         + (details.electionCount > details.won.length ? '. The first ' + number(details.won.length) + ':' : ':')),
-      table(['at', 'level', '.group', 'leader', 'term', 'from standing to winning'],
+      table(['at', 'level', '.group', 'leader', 'term', 'election time'],
         details.won.map(won => [time(won.atMillis), won.level, won.group, 'agent ' + number(won.agent), won.term,
           time(won.candidacyMillis)])));
   }
 
-  // --- the tree ----------------------------------------------------------------------------------------------------
+  // --- the tree -----------------------------------------------------------------------------------------------------
 
-  /** Gives each group its place: below its parent, as wide as it has agents. */
-  function places(groups) {
+  /** Positions each group below its parent, with a width proportional to its size. */
+  function layout(groups) {
     const children = new Map();
     groups.forEach(group => children.set(group.parent, [...(children.get(group.parent) || []), group]));
     const known = new Set(groups.map(group => group.id));
@@ -313,7 +313,7 @@
     if (details.groups.length === 0) {
       return;
     }
-    const {placed, width} = places(details.groups);
+    const {placed, width} = layout(details.groups);
     const levels = [...new Set(details.groups.map(group => group.level))].sort((a, b) => b - a);
     const rows = levels.map(level => {
       const here = placed.filter(({group}) => group.level === level);
@@ -325,45 +325,45 @@
       return [make('div', {class: 'faint'}, 'level ' + level + ': ' + plural(here.length, 'group')), row];
     });
     const sizes = level => details.groups.filter(group => group.level === level).map(group => group.agents).sort((a, b) => a - b);
-    section('The tree' + which + ', at its end',
-      make('figure', {}, make('figcaption', {}, 'Each box is a group, as wide as it has agents, below the group that it belongs to'),
+    section('Final tree' + which,
+      make('figure', {}, make('figcaption', {}, 'Each box is a group, drawn below its parent; its width is its number of agents'),
         rows.flat()),
-      table(['level', 'groups', 'agents in the smallest', 'median', 'largest'], levels.map(level => {
+      table(['level', 'groups', 'smallest (agents)', 'median', 'largest'], levels.map(level => {
         const all = sizes(level);
         return [level, number(all.length), number(all[0]), number(all[all.length >> 1]), number(all[all.length - 1])];
       })));
   }
 
-  // --- slow ways ---------------------------------------------------------------------------------------------------
+  // --- slowest paths ------------------------------------------------------------------------------------------------
 
   function paths() {
     const shown = details.paths.filter(path => path.hops.length > 0 || path.missing > 0);
     if (shown.length === 0) {
       return;
     }
-    section('The slowest ways of an update' + which, shown.map(path => {
+    section('Slowest paths' + which, shown.map(path => {
       const end = path.hops.length === 0 ? 0 : path.hops[path.hops.length - 1].atMillis;
       const title = 'Update ' + number(path.update) + ', written at ' + time(Math.max(0, path.writtenMillis)) + ': '
-        + plural(path.hops.length, 'step') + ' to the last agent, ' + taken(end);
+        + plural(path.hops.length, 'hop') + ' to the last agent, ' + duration(end);
       const bar = draw('svg', {class: 'row', viewBox: '0 0 ' + Math.max(1, end) + ' 10', preserveAspectRatio: 'none', role: 'img',
-        'aria-label': 'how long each step took'});
+        'aria-label': 'duration of each hop'});
       const longest = Math.max(...path.hops.map(hop => hop.waitedMillis));
       path.hops.forEach((hop, i) => bar.append(
         draw('rect', {x: hop.atMillis - hop.waitedMillis, y: 0, width: hop.waitedMillis, height: 10,
           class: hop.waitedMillis === longest ? 'wait' : i % 2 ? 'odd' : 'even'},
-          draw('title', {}, 'agent ' + number(hop.from) + ' to agent ' + number(hop.to) + ': ' + taken(hop.waitedMillis)))));
+          draw('title', {}, 'agent ' + number(hop.from) + ' to agent ' + number(hop.to) + ': ' + duration(hop.waitedMillis)))));
       return [
         make('h3', {}, title),
-        path.missing > 0 ? make('p', {}, plural(path.missing, 'live agent') + ' never had it.') : null,
+        path.missing > 0 ? make('p', {}, plural(path.missing, 'live agent') + ' never received it.') : null,
         path.hops.length === 0 ? null : make('figure', {},
-          make('figcaption', {}, 'Each box is a step, as wide as it took; the longest stands out'), bar),
-        path.hops.length === 0 ? null : table(['step', 'from agent', 'to agent', 'had it after', 'the step took', '.what held it up'],
-          path.hops.map((hop, i) => [i + 1, number(hop.from), number(hop.to), taken(hop.atMillis), taken(hop.waitedMillis), hop.why])),
+          make('figcaption', {}, 'Each box is a hop; its width is its duration, and the longest is highlighted'), bar),
+        path.hops.length === 0 ? null : table(['hop', 'from agent', 'to agent', 'received after', 'duration', '.cause of delay'],
+          path.hops.map((hop, i) => [i + 1, number(hop.from), number(hop.to), duration(hop.atMillis), duration(hop.waitedMillis), hop.why])),
       ];
     }).flat());
   }
 
-  // --- how to see it again -----------------------------------------------------------------------------------------
+  // --- replay -------------------------------------------------------------------------------------------------------
 
   function flat(prefix, value) {
     return value !== null && typeof value === 'object' && Object.keys(value).length > 0
@@ -372,12 +372,12 @@
   }
 
   function settings() {
-    section('Run it again',
+    section('Replay',
       make('pre', {}, data.command),
-      make('p', {}, 'The run hash is then ' + chosen.runHash + ', on any number of threads.'),
+      make('p', {}, 'This command gives the run hash ' + chosen.runHash + ', on any number of threads.'),
       data.scenarioText === null ? null
-        : make('details', {open: ''}, make('summary', {}, 'The scenario ' + chosen.scenario), make('pre', {}, data.scenarioText)),
-      make('details', {}, make('summary', {}, 'All settings in effect'), table(['.setting', '.value'], flat('', data.settings))),
+        : make('details', {open: ''}, make('summary', {}, 'Scenario ' + chosen.scenario), make('pre', {}, data.scenarioText)),
+      make('details', {}, make('summary', {}, 'Effective settings'), table(['.setting', '.value'], flat('', data.settings))),
       make('p', {class: 'faint'}, 'Written by Murmur ' + data.version + '. Charts by uPlot, © Leon Sorokin, MIT License.'));
   }
 

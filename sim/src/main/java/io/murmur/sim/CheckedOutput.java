@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers why a write failed, which a {@code PrintWriter} on top of it would hide. */
+/** Records the cause of a failed write, which a wrapping {@code PrintWriter} would swallow. */
 final class CheckedOutput extends FilterOutputStream {
     private volatile @Nullable String failure;
 
@@ -13,7 +13,7 @@ final class CheckedOutput extends FilterOutputStream {
         super(out);
     }
 
-    /** Returns why the last failed write failed; null if none did. */
+    /** Returns the message of the last failed write, or null if none failed. */
     @Nullable
     String failure() {
         return failure;

@@ -6,9 +6,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Says once that the heap is too small. The JVM does not fail then, so the run would crawl without a word. */
+/** Warns once when garbage collection dominates the run. The JVM does not fail then; it only becomes very slow. */
 final class HeapWatch {
-    private static final int LOOK_SECONDS = 30;
+    private static final int POLL_SECONDS = 30;
 
     private final Consumer<String> warn;
     private long lastUptimeMillis;
@@ -19,11 +19,11 @@ final class HeapWatch {
         this.warn = warn;
     }
 
-    /** Watches until the process ends. */
+    /** Polls the collectors until the process exits. */
     void start() {
         var _ = Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().name("heap-watch").daemon().factory())
-                .scheduleWithFixedDelay(this::measure, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+                .scheduleWithFixedDelay(this::measure, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
     private void measure() {
@@ -33,15 +33,15 @@ final class HeapWatch {
         look(ManagementFactory.getRuntimeMXBean().getUptime(), collected);
     }
 
-    /** Takes the time since the start, and how much of it went into collections. */
+    /** Checks the GC overhead since the previous call. Both arguments are totals since JVM start. */
     void look(long uptimeMillis, long collectedMillis) {
         long percent = 100 * (collectedMillis - lastCollectedMillis) / (uptimeMillis - lastUptimeMillis);
         lastUptimeMillis = uptimeMillis;
         lastCollectedMillis = collectedMillis;
         if (percent >= 75 && !warned) {
             warned = true;
-            warn.accept("murmur sim: collecting garbage takes " + percent
-                    + " % of the time: raise -Xmx in MURMUR_JAVA_OPTS, or take fewer agents");
+            warn.accept("murmur sim: garbage collection takes " + percent
+                    + " % of the time: raise -Xmx in MURMUR_JAVA_OPTS, or simulate fewer agents");
         }
     }
 }

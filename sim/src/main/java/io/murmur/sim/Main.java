@@ -13,13 +13,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Starts {@code murmur sim}. */
+/** Entry point of {@code murmur sim}. */
 public final class Main {
-    /** The exit code of all commands of Murmur for output that cannot be written. */
+    /** The exit code that all Murmur commands use when standard output cannot be written. */
     private static final int UNWRITABLE = 4;
 
-    private static final String WHOLE = "a whole number in digits, such as 10000";
-    private static final String SHARE = "a share from 0 to 1, such as 0.1";
+    private static final String INTEGER = "an integer such as 10000";
+    private static final String FRACTION = "a fraction from 0 to 1, such as 0.1";
 
     private Main() {}
 
@@ -29,7 +29,7 @@ public final class Main {
         System.exit(execute(command(), new FileOutputStream(FileDescriptor.out), args));
     }
 
-    /** Runs a command that prints to a stream, and returns its exit code. */
+    /** Runs a command with the given standard output and returns its exit code. */
     static int execute(CommandLine command, OutputStream stdout, String... args) {
         CheckedOutput checked = new CheckedOutput(stdout);
         PrintWriter out = new PrintWriter(checked, true, System.out.charset());
@@ -39,7 +39,7 @@ public final class Main {
         if (failure == null) {
             return code;
         }
-        if (!failure.equals("Broken pipe")) { // a reader such as head has all that it wants
+        if (!failure.equals("Broken pipe")) { // a reader such as head closed the pipe on purpose
             command.getErr().println("murmur sim: cannot write to standard output: " + failure);
         }
         return UNWRITABLE;
@@ -49,13 +49,13 @@ public final class Main {
         return new CommandLine(new SimCommand())
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .registerConverter(Integer.class, number(Integer::valueOf, WHOLE))
-                .registerConverter(int.class, number(Integer::valueOf, WHOLE))
-                .registerConverter(Long.class, number(Long::valueOf, WHOLE))
-                .registerConverter(Double.class, number(Double::valueOf, SHARE))
-                .registerConverter(double.class, number(Double::valueOf, SHARE))
-                .registerConverter(BigDecimal.class, number(BigDecimal::new, "a number such as 3, or " + SHARE))
-                .setParameterExceptionHandler((mistake, arguments) -> explain(mistake))
+                .registerConverter(Integer.class, number(Integer::valueOf, INTEGER))
+                .registerConverter(int.class, number(Integer::valueOf, INTEGER))
+                .registerConverter(Long.class, number(Long::valueOf, INTEGER))
+                .registerConverter(Double.class, number(Double::valueOf, FRACTION))
+                .registerConverter(double.class, number(Double::valueOf, FRACTION))
+                .registerConverter(BigDecimal.class, number(BigDecimal::new, "a number such as 3, or " + FRACTION))
+                .setParameterExceptionHandler((error, arguments) -> printUsageError(error))
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
                     line.getErr().println("murmur sim: " + failure.getMessage());
                     return line.getCommandSpec().exitCodeOnExecutionException();
@@ -73,14 +73,14 @@ public final class Main {
         };
     }
 
-    private static int explain(ParameterException mistake) {
-        CommandLine line = mistake.getCommandLine();
-        line.getErr().println("murmur sim: " + mistake.getMessage());
-        if (mistake instanceof UnmatchedArgumentException unknown
+    private static int printUsageError(ParameterException error) {
+        CommandLine line = error.getCommandLine();
+        line.getErr().println("murmur sim: " + error.getMessage());
+        if (error instanceof UnmatchedArgumentException unknown
                 && !unknown.getSuggestions().isEmpty()) {
             line.getErr().println("Did you mean " + String.join(" or ", unknown.getSuggestions()) + "?");
         }
-        line.getErr().println("`" + line.getCommandSpec().qualifiedName() + " --help` has all options.");
+        line.getErr().println("Run `" + line.getCommandSpec().qualifiedName() + " --help` for usage.");
         return line.getCommandSpec().exitCodeOnInvalidInput();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The simulated host. It runs the production kernels in a virtual network with a virtual clock, brings faults about,
- * and checks the invariants.
+ * The simulator's entry point. The simulator runs the production kernels on a virtual network with a virtual clock,
+ * injects faults and checks invariants.
  */
 @NullMarked
 package io.murmur.sim;

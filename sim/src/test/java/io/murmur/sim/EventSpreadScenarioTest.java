@@ -18,20 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The longest event reaches 10,000 agents nearly as soon as a short update does. */
+/** The largest event reaches 10,000 agents nearly as fast as a small update. */
 @Tag("campaign")
 class EventSpreadScenarioTest {
-    /** An event's key is longer than that of an update in a simulation. */
+    /** An event's key is longer than the key of a simulated update. */
     private static final int KEY_BYTES = 32;
 
     private static final int ROUNDS_MORE_MAX = 2;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private int rounds(int seed, String workload) throws IOException {
-        Path scenario = Files.writeString(folder.resolve("one.yaml"), "agents: 10000\n" + workload);
-        Path result = folder.resolve("out.json");
+        Path scenario = Files.writeString(directory.resolve("one.yaml"), "agents: 10000\n" + workload);
+        Path result = directory.resolve("out.json");
         StringWriter out = new StringWriter();
         int code = Main.command()
                 .setOut(new PrintWriter(out))

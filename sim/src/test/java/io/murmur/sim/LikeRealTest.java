@@ -20,7 +20,7 @@ class LikeRealTest {
     private final StringWriter out = new StringWriter();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private int run(String... arguments) {
         return Main.command()
@@ -29,44 +29,44 @@ class LikeRealTest {
                 .execute(arguments);
     }
 
-    /** Returns what a swarm of ten agents with these settings does. */
+    /** Returns the forecast for ten agents with these settings. */
     private JsonNode swarm(String settings, String... options) throws IOException {
-        Path config = Files.writeString(folder.resolve("murmur.yaml"), settings);
-        Path json = folder.resolve("out.json");
+        Path config = Files.writeString(directory.resolve("murmur.yaml"), settings);
+        Path json = directory.resolve("out.json");
         String command = "--like " + config + " --agents 10 --json " + json + " " + String.join(" ", options);
         assertEquals(0, run(command.strip().split(" ")), out::toString);
         return new ObjectMapper().readTree(json.toFile()).path("swarms").path(0);
     }
 
     @Test
-    void theSettingsOfARealAgentDecideWhatTheSwarmDoes() throws IOException {
-        double usual = swarm("gossip: {fanout: 3}").path("deathMillis").path(0).asDouble();
-        double patient = swarm("membership: {probeInterval: 4s, suspicionScale: 20}")
+    void theForecastUsesTheAgentsSettings() throws IOException {
+        double normal = swarm("gossip: {fanout: 3}").path("deathMillis").path(0).asDouble();
+        double slow = swarm("membership: {probeInterval: 4s, suspicionScale: 20}")
                 .path("deathMillis")
                 .path(0)
                 .asDouble();
-        assertTrue(usual > 100 && patient > 3 * usual, usual + " and " + patient + " ms until a death is known");
+        assertTrue(normal > 100 && slow > 3 * normal, normal + " and " + slow + " ms to detect a failure");
     }
 
     @Test
-    void aTreeHasAnotherLeaderSoon() throws IOException {
+    void aTreeFailsOverWithinThreeSeconds() throws IOException {
         JsonNode leaders = swarm("swarm: {topology: hierarchical}\nlog: {level: debug}\n", "--zones", "2")
                 .path("leaderMillis");
         assertEquals(2, leaders.size());
         leaders.forEach(millis -> assertTrue(millis.asDouble() > 300 && millis.asDouble() < 3_000, leaders::toString));
-        assertTrue(out.toString().contains("Left out, because they change nothing here: log.level"), out::toString);
+        assertTrue(out.toString().contains("Ignored settings (no effect on the simulation): log.level"), out::toString);
     }
 
     @Test
-    void theSmallestSwarmIsNotKilledWhole() throws IOException {
-        Path config = Files.writeString(folder.resolve("murmur.yaml"), "gossip: {fanout: 3}");
+    void forecastsASwarmOfTwoAgents() throws IOException {
+        Path config = Files.writeString(directory.resolve("murmur.yaml"), "gossip: {fanout: 3}");
         assertEquals(0, run("--like", config.toString(), "--agents", "2"), out::toString);
-        assertTrue(out.toString().matches("(?s).*a write is on all after +\\d.*"), out::toString);
+        assertTrue(out.toString().matches("(?s).*write reaches all agents +\\d.*"), out::toString);
     }
 
     @Test
     void aSweepHasARowForEveryCombination() throws IOException {
-        Path csv = folder.resolve("out.csv");
+        Path csv = directory.resolve("out.csv");
         String command = "--agents 30 --sweep fanout=2..3 --sweep loss=0,0.2 --runs 2 --csv " + csv;
         assertEquals(0, run(command.split(" ")), out::toString);
         List<String> rows = Files.readAllLines(csv);
@@ -101,8 +101,8 @@ class LikeRealTest {
                 "--like FILE --sweep gossip.interval=soon",
                 "--like FILE --sweep log.level=info,debug"
             })
-    void aQuestionThatMakesNoSenseIsToldSo(String command) throws IOException {
-        Path config = Files.writeString(folder.resolve("murmur.yaml"), "gossip: {fanout: 3}");
+    void rejectsInvalidForecastAndSweepOptions(String command) throws IOException {
+        Path config = Files.writeString(directory.resolve("murmur.yaml"), "gossip: {fanout: 3}");
         assertEquals(2, run(command.replace("FILE", config.toString()).split(" ")), out::toString);
         assertEquals(2, out.toString().lines().count(), out::toString);
     }

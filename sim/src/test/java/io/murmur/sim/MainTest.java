@@ -38,15 +38,15 @@ class MainTest {
     }
 
     @Test
-    void saysWhichBuildItIs() {
+    void printsItsVersion() {
         assertEquals(0, run("--version"), out::toString);
         assertEquals("murmur " + Build.VERSION, out.toString().strip());
         assertTrue(Build.VERSION.matches("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?"), Build.VERSION);
     }
 
     @Test
-    void aRunWithoutWritesSaysNothingOfTheirSpread(@TempDir Path folder) throws IOException {
-        String file = Files.writeString(folder.resolve("idle.yaml"), "{agents: 10, workload: {perRound: 0}}")
+    void aRunWithoutWritesReportsNoSpread(@TempDir Path directory) throws IOException {
+        String file = Files.writeString(directory.resolve("idle.yaml"), "{agents: 10, workload: {perRound: 0}}")
                 .toString();
 
         assertEquals(0, run("--scenario", file), out::toString);
@@ -62,12 +62,12 @@ class MainTest {
     }
 
     @Test
-    void tellsAReceiverWhatTheAgentsDoAndWhoSaysSo() throws IOException {
-        Map<String, String> heard = new ConcurrentHashMap<>();
+    void exportsTracesAndMetricsWithTheVersion() throws IOException {
+        Map<String, String> received = new ConcurrentHashMap<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
-            heard.merge(exchange.getRequestURI().getPath(), body, String::concat);
+            received.merge(exchange.getRequestURI().getPath(), body, String::concat);
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
@@ -78,44 +78,44 @@ class MainTest {
         } finally {
             receiver.stop(0);
         }
-        assertTrue(heard.keySet().containsAll(Set.of("/v1/traces", "/v1/metrics")), heard.keySet()::toString);
-        heard.values().forEach(body -> assertTrue(body.contains(Build.VERSION), "the version of the software"));
-        assertTrue(heard.getOrDefault("/v1/metrics", "").contains("murmur.gossip.rounds"));
+        assertTrue(received.keySet().containsAll(Set.of("/v1/traces", "/v1/metrics")), received.keySet()::toString);
+        received.values().forEach(body -> assertTrue(body.contains(Build.VERSION), "the version of the software"));
+        assertTrue(received.getOrDefault("/v1/metrics", "").contains("murmur.gossip.rounds"));
     }
 
     @Test
-    void aReplayIsTheSameRunAndShowsWhatItsAgentsDid(@TempDir Path folder) {
-        String file = folder.resolve("out.json").toString();
+    void aReplayIsTheSameRunAndShowsWhatItsAgentsDid(@TempDir Path directory) {
+        String file = directory.resolve("out.json").toString();
         assertEquals(0, run("--agents", "60", "--loss", "0.1", "--seed", "5", "--json", file), out::toString);
         assertEquals(0, run("replay", "--of", file, "--agents", "3,40..41", "--rounds", "0..2"), out::toString);
 
-        assertTrue(out.toString().contains("The same run: hash "), out::toString);
+        assertTrue(out.toString().contains("Run hash matches: "), out::toString);
         for (String agent : List.of("agent 3 ", "agent 40 ", "agent 41 ")) {
             assertTrue(out.toString().matches("(?s).*round [012] +" + agent + " *gossip round.*"), out::toString);
         }
     }
 
     @Test
-    void aReplayOfOneOfSeveralRunsIsFoundByItsSeed(@TempDir Path folder) {
-        String file = folder.resolve("out.json").toString();
+    void aReplayOfOneOfSeveralRunsIsFoundByItsSeed(@TempDir Path directory) {
+        String file = directory.resolve("out.json").toString();
         assertEquals(0, run("--agents", "60", "--runs", "3", "--json", file), out::toString);
         assertEquals(0, run("replay", "--of", file, "--seed", "3", "--agents", "0", "--rounds", "1"), out::toString);
-        assertTrue(out.toString().contains("The same run: hash "), out::toString);
+        assertTrue(out.toString().contains("Run hash matches: "), out::toString);
         assertEquals(2, run("replay", "--of", file, "--seed", "4", "--agents", "0", "--rounds", "1"));
     }
 
     @Test
-    void anotherRunThanTheOneAskedForIsNoSuccess() {
+    void aReplayFailsOnAHashMismatch() {
         String[] command = {
             "replay", "--swarm", "50", "--seed", "2", "--agents", "1", "--rounds", "1", "--hash", "0123456789abcdef"
         };
         assertEquals(1, run(command));
-        assertTrue(out.toString().contains("ANOTHER RUN"), out::toString);
+        assertTrue(out.toString().contains("RUN HASH MISMATCH"), out::toString);
     }
 
     @Test
-    void runsThatNeverReachAllAgentsHaveNoMean(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("out.json");
+    void runsThatNeverReachAllAgentsHaveNoMean(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("out.json");
         assertEquals(1, run("--agents", "20", "--loss", "1", "--runs", "2", "--json", file.toString()), out::toString);
         assertTrue(out.toString().matches("(?s).*runs that reached all agents +0 +of 2.*"), out::toString);
         JsonNode result = new ObjectMapper().readTree(file.toFile());
@@ -128,8 +128,8 @@ class MainTest {
     }
 
     @Test
-    void theRumorModelTakesAScenariosFigures(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("out.json");
+    void theRumorModelUsesTheScenariosSize(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("out.json");
         assertEquals(0, run("--scenario", "calm", "--model", "rumor", "--json", file.toString()), out::toString);
         JsonNode result = new ObjectMapper().readTree(file.toFile());
         assertEquals(1_000, result.path("agents").asInt());
@@ -138,9 +138,9 @@ class MainTest {
     }
 
     @Test
-    void aFailingScenarioIsWrittenSmallWithItsCommand(@TempDir Path folder) throws IOException {
-        Path large = folder.resolve("large.yaml");
-        Path small = folder.resolve("small.yaml");
+    void shrinksAFailingScenarioAndPrintsItsCommand(@TempDir Path directory) throws IOException {
+        Path large = directory.resolve("large.yaml");
+        Path small = directory.resolve("small.yaml");
         Files.writeString(large, """
                 agents: 12
                 roundsMax: 30
@@ -160,8 +160,8 @@ class MainTest {
     }
 
     @Test
-    void chaosNamesTheCommandThatRepeatsIt(@TempDir Path folder) {
-        String file = folder.resolve("chaos.json").toString();
+    void aChaosRunPrintsItsReplayCommand(@TempDir Path directory) {
+        String file = directory.resolve("chaos.json").toString();
         assertEquals(0, run("--chaos", "0.1", "--agents", "8", "--timing", "lockstep", "--json", file), out::toString);
         assertTrue(
                 out.toString().contains("murmur sim --seed 1 --agents 8 --timing lockstep --chaos 0.1"), out::toString);
@@ -170,7 +170,7 @@ class MainTest {
     }
 
     @Test
-    void aMistakeIsOneLineAndWhereToReadMore() {
+    void aUsageErrorIsOneLineAndAHint() {
         assertEquals(2, run("--agents", "many"));
         assertEquals(2, out.toString().lines().count(), out::toString);
     }
@@ -216,7 +216,7 @@ class MainTest {
                 "decide --scenario a-third-lies --agents 3",
                 "--seed 2 decide --agents 10"
             })
-    void aCommandThatMakesNoSenseIsToldSo(String command) {
+    void rejectsInvalidCommands(String command) {
         assertEquals(2, run(command.split(" ")), out::toString);
     }
 }

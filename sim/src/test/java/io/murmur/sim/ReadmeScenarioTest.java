@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The simulations that a newcomer copies from the first page run as they are written. */
+/** The simulations in the README run as written. */
 @Tag("slow")
 class ReadmeScenarioTest {
     private static final String COMMAND = "    ./murmur sim ";
 
     @Test
     @Timeout(240)
-    void itsSimulationsRun() throws IOException {
+    void everySimulationInTheReadmeSucceeds() throws IOException {
         List<String> commands = Files.readAllLines(Page.root().resolve("README.md")).stream()
                 .filter(line -> line.startsWith(COMMAND))
                 .map(line -> line.substring(COMMAND.length()).strip())

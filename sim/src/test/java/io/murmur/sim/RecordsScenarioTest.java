@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a run writes down beside its result agrees with the result. */
+/** A run's CSV files agree with its result. */
 class RecordsScenarioTest {
     private final StringWriter out = new StringWriter();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private int run(String... arguments) {
         return Main.command()
@@ -34,15 +34,15 @@ class RecordsScenarioTest {
     }
 
     private String file(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     private JsonNode json() throws IOException {
-        return new ObjectMapper().readTree(folder.resolve("out.json").toFile());
+        return new ObjectMapper().readTree(directory.resolve("out.json").toFile());
     }
 
     private List<Map<String, String>> rows(String name) throws IOException {
-        List<String> lines = Files.readAllLines(folder.resolve(name));
+        List<String> lines = Files.readAllLines(directory.resolve(name));
         List<String> columns = Arrays.asList(lines.getFirst().split(","));
         return lines.stream()
                 .skip(1)
@@ -70,10 +70,10 @@ class RecordsScenarioTest {
         assertEquals(0, run(run), out::toString);
         String hash = json().get("runHash").asText();
         String[] more = {"--curve", file("curve.csv"), "--agents-csv", file("agents.csv")};
-        String[] followed = Arrays.copyOf(run, run.length + more.length);
-        System.arraycopy(more, 0, followed, run.length, more.length);
-        assertEquals(0, run(followed), out::toString);
-        assertEquals(hash, json().get("runHash").asText(), "to follow a run changes nothing");
+        String[] recorded = Arrays.copyOf(run, run.length + more.length);
+        System.arraycopy(more, 0, recorded, run.length, more.length);
+        assertEquals(0, run(recorded), out::toString);
+        assertEquals(hash, json().get("runHash").asText(), "recording does not change the run");
 
         List<Map<String, String>> curve = rows("curve.csv");
         List<Map<String, String>> agents = rows("agents.csv");
@@ -107,8 +107,8 @@ class RecordsScenarioTest {
     }
 
     @Test
-    void crashedAgentsAreNamedAndHoldNothing() throws IOException {
-        Path scenario = Files.writeString(folder.resolve("crash.yaml"), """
+    void crashedAgentsAreListedAndNotCountedAsHolders() throws IOException {
+        Path scenario = Files.writeString(directory.resolve("crash.yaml"), """
             agents: 100
             timing: network
             workload: {from: 0, to: 10, perRound: 2}
@@ -142,8 +142,8 @@ class RecordsScenarioTest {
                 "--json same.csv --curve same.csv",
                 "--curve c.csv --model rumor"
             })
-    void aFileThatCannotBeWrittenIsFoundBeforeTheRun(String options) {
+    void rejectsAnUnwritableFileBeforeTheRun(String options) {
         assertEquals(2, run(("--agents 50 " + options).split(" ")), out::toString);
-        assertEquals(2, out.toString().lines().count(), "one clear line, and where all options are: " + out);
+        assertEquals(2, out.toString().lines().count(), "one error line and a usage hint: " + out);
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The report for people: what it holds, and what a browser makes of it. */
+/** The HTML report's data, and how a browser renders it. */
 @Tag("slow")
 class ReportScenarioTest {
     private static final Pattern DATA =
@@ -44,10 +44,10 @@ class ReportScenarioTest {
     private final StringWriter out = new StringWriter();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private String report(int exitCode, String... options) throws IOException {
-        Path file = folder.resolve("report.html");
+        Path file = directory.resolve("report.html");
         List<String> command = new ArrayList<>(List.of("--report", file.toString()));
         command.addAll(List.of(options));
         assertEquals(
@@ -64,12 +64,12 @@ class ReportScenarioTest {
     }
 
     private String failed() throws IOException {
-        Path scenario = Files.writeString(folder.resolve("cut & <b>crashed.yaml"), CUT_AND_CRASHED);
+        Path scenario = Files.writeString(directory.resolve("cut & <b>crashed.yaml"), CUT_AND_CRASHED);
         return report(1, "--scenario", scenario.toString());
     }
 
-    /** Returns what the page looks like in a browser, as its elements. */
-    private String browsed() throws IOException, InterruptedException {
+    /** Returns the DOM of the report as rendered by a browser. */
+    private String render() throws IOException, InterruptedException {
         String browser = Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .flatMap(path -> Stream.of("chromium", "chromium-browser", "google-chrome")
                         .map(name -> Path.of(path, name)))
@@ -87,20 +87,20 @@ class ReportScenarioTest {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
-                "--user-data-dir=" + folder.resolve("browser"),
+                "--user-data-dir=" + directory.resolve("browser"),
                 "--virtual-time-budget=2000",
                 "--dump-dom"));
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--no-sandbox"); // Chromium does not start as root otherwise
         }
-        command.add(folder.resolve("report.html").toUri().toString());
-        Path dom = folder.resolve("dom.html");
+        command.add(directory.resolve("report.html").toUri().toString());
+        Path dom = directory.resolve("dom.html");
         Process process = new ProcessBuilder(command)
                 .redirectOutput(dom.toFile())
-                .redirectError(folder.resolve("browser.log").toFile())
+                .redirectError(directory.resolve("browser.log").toFile())
                 .start();
         try {
-            assertTrue(process.waitFor(2, TimeUnit.MINUTES), "the browser does not end");
+            assertTrue(process.waitFor(2, TimeUnit.MINUTES), "the browser did not exit");
         } finally {
             process.destroyForcibly();
         }
@@ -108,17 +108,17 @@ class ReportScenarioTest {
     }
 
     @Test
-    void thePageNeedsNothingFromOutside() throws IOException {
+    void theReportIsSelfContained() throws IOException {
         String page = report(0, "--agents", "100");
-        assertFalse(page.contains("{{"), "a place without its part");
+        assertFalse(page.contains("{{"), "an unfilled placeholder");
         assertFalse(
-                Pattern.compile("<link|\\ssrc=|@import|url\\(").matcher(page).find(), "something is loaded");
-        assertTrue(page.contains("default-src 'none'"), "and nothing may be");
+                Pattern.compile("<link|\\ssrc=|@import|url\\(").matcher(page).find(), "an external resource");
+        assertTrue(page.contains("default-src 'none'"), "the policy forbids external resources");
         assertTrue(page.contains("Leon Sorokin"), "the licence of the charting library");
     }
 
     @Test
-    void itHasTheCurveBesideTheTheoryAndTheSlowestWay() throws IOException {
+    void theReportHasTheCurveTheTheoryAndTheSlowestPath() throws IOException {
         JsonNode data = data(report(0, "--agents", "2000", "--seed", "3"));
         JsonNode spread = data.get("spread");
         int rounds = data.at("/runs/0/rounds/p100").asInt();
@@ -133,11 +133,11 @@ class ReportScenarioTest {
             waited += hops.get(i).get("waitedMillis").asDouble();
             assertTrue(i == 0 || hops.get(i).get("from").equals(hops.get(i - 1).get("to")), hops::toString);
         }
-        assertEquals(200.0 * rounds, waited, "the steps are the whole way");
+        assertEquals(200.0 * rounds, waited, "the hops add up to the path");
     }
 
     @Test
-    void severalRunsTellOfTheWorst() throws IOException {
+    void aReportOfSeveralRunsDetailsTheWorst() throws IOException {
         JsonNode data = data(report(0, "--agents", "150", "--runs", "8", "--loss", "0.2"));
         long worst = 0;
         for (JsonNode run : data.get("runs")) {
@@ -147,7 +147,7 @@ class ReportScenarioTest {
                 worst,
                 data.at("/runs/" + data.get("chosen").asInt() + "/rounds/p100").asLong());
         assertEquals(8, data.at("/spread/updates").asInt());
-        assertTrue(data.at("/spread/theory").isNull(), "theory knows no loss");
+        assertTrue(data.at("/spread/theory").isNull(), "the theory does not cover loss");
     }
 
     @Test
@@ -167,18 +167,18 @@ class ReportScenarioTest {
     }
 
     @Test
-    void aFailedRunIsToldAsOneAndNothingBreaksOutOfItsText() throws IOException, InterruptedException {
+    void aFailedRunIsReportedAndItsTextIsEscaped() throws IOException, InterruptedException {
         JsonNode data = data(failed());
         assertEquals(CUT_AND_CRASHED, data.get("scenarioText").asText());
         assertEquals(9, data.at("/details/crashes/0/agents").asInt());
         assertTrue(data.get("command").asText().contains("'"), "the file's name is quoted for a shell");
 
-        String seen = browsed();
+        String seen = render();
         assertTrue(seen.contains("1 violation:"), seen);
         assertTrue(seen.contains("cut &amp; &lt;b&gt;crashed.yaml"), "the name is text");
         assertFalse(seen.contains("<title>broken out"), "the scenario's comment is text");
         for (String section :
-                List.of("How it spread", "Datagrams", "Faults", "Deaths", "The slowest ways", "Run it again")) {
+                List.of("Spread", "Datagrams", "Faults", "Failure detection", "Slowest paths", "Replay")) {
             assertTrue(seen.contains("<h2>" + section), section);
         }
         assertEquals(4, seen.split("<canvas").length - 1, "charts");

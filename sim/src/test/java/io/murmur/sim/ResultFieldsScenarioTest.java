@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual describes every field of a result, and none that there is not. */
+/** The manual documents exactly the fields that a result has. */
 class ResultFieldsScenarioTest {
-    /** What these contain is described elsewhere, or is the user's own. */
-    private static final Set<String> WHOLE =
+    /** Objects whose contents are documented elsewhere or supplied by the user. */
+    private static final Set<String> OPAQUE =
             Set.of("given", "settings", "agentSettings", "treeSettings", "faults", "tracing.metrics.attributes");
 
     private static final Pattern CODE = Pattern.compile("`([\\w.]+)`");
@@ -38,14 +38,14 @@ class ResultFieldsScenarioTest {
         """;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private JsonNode result(String... options) throws IOException {
         StringWriter out = new StringWriter();
         String[] command = new String[options.length + 2];
         System.arraycopy(options, 0, command, 2, options.length);
         command[0] = "--json";
-        command[1] = folder.resolve("out.json").toString();
+        command[1] = directory.resolve("out.json").toString();
         assertEquals(0, Main.command().setOut(new PrintWriter(out)).execute(command), out::toString);
         return new ObjectMapper().readTree(Path.of(command[1]).toFile());
     }
@@ -58,7 +58,7 @@ class ResultFieldsScenarioTest {
             node.forEach(each -> collect(path.equals("runs") ? "" : path, each, fields));
             fields.add(path);
         }
-        if (node.isObject() && !WHOLE.contains(path)) {
+        if (node.isObject() && !OPAQUE.contains(path)) {
             String prefix = path.isEmpty() ? "" : path + ".";
             node.properties().forEach(field -> collect(prefix + field.getKey(), field.getValue(), fields));
         }
@@ -77,12 +77,12 @@ class ResultFieldsScenarioTest {
     @Test
     void theManualHasEveryField() throws IOException {
         String tree =
-                Files.writeString(folder.resolve("tree.yaml"), FORMS_A_TREE).toString();
+                Files.writeString(directory.resolve("tree.yaml"), FORMS_A_TREE).toString();
         Set<String> written = new TreeSet<>();
         collect("", result("--scenario", tree, "--tracing", "counted"), written);
         collect("", result("--agents", "20", "--runs", "2", "--tracing", "all"), written);
 
-        // objects that the manual describes by their parts
+        // objects that the manual documents field by field
         written.removeAll(Set.of("rounds", "updates", "tracing", "tracing.spans", "tracing.metrics", "runs"));
         Set<String> documented = documented();
         documented.remove("interruptedAfterRuns"); // there was no interrupt
@@ -90,9 +90,9 @@ class ResultFieldsScenarioTest {
     }
 
     @Test
-    void aResultSaysHowItCameAbout() throws IOException {
+    void aResultRecordsItsInputs() throws IOException {
         String text = "agents: 30\nnetwork: {loss: 0.02}\nworkload: {valueBytes: 7}\n";
-        String file = Files.writeString(folder.resolve("mine.yaml"), text).toString();
+        String file = Files.writeString(directory.resolve("mine.yaml"), text).toString();
         JsonNode result = result("--scenario", file, "--fanout", "4", "--seed", "9");
 
         assertEquals(Build.VERSION, result.get("version").asText());

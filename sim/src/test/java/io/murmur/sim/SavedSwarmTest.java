@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The options that save a swarm and go on from it, as a user gives them. */
+/** The command-line options that save and resume a swarm. */
 class SavedSwarmTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -31,7 +31,7 @@ class SavedSwarmTest {
                 .execute(arguments);
     }
 
-    private void refused(String why, Object... words) {
+    private void assertRejected(String why, Object... words) {
         err.getBuffer().setLength(0);
         assertEquals(2, run(words));
         String line = err.toString().lines().findFirst().orElse("");
@@ -39,33 +39,33 @@ class SavedSwarmTest {
     }
 
     @Test
-    void anotherScenarioBeginsInASavedSwarm() {
-        Path file = folder.resolve("s.murmur");
+    void aSavedSwarmAcceptsOnlyCompatibleOptions() {
+        Path file = directory.resolve("s.murmur");
         assertEquals(0, run("--agents", 300, "--topology", "hierarchical", "--threads", 1, "--save", file));
         out.getBuffer().setLength(0);
         assertEquals(0, run("--from", file, "--threads", 1, "--fanout", 4, "--loss", 0.05), err.toString());
         assertTrue(out.toString().contains("300"), out.toString());
-        refused("--agents does not go with --from", "--from", file, "--agents", 100);
-        refused("--topology does not go with --from", "--from", file, "--topology", "flat");
-        refused("--timing does not go with --from", "--from", file, "--timing", "network");
-        refused("has the seed 1", "--from", file, "--seed", 2);
-        refused("no places for agents that join", "--from", file, "--scenario", "tree-grows");
+        assertRejected("--agents cannot be combined with --from", "--from", file, "--agents", 100);
+        assertRejected("--topology cannot be combined with --from", "--from", file, "--topology", "flat");
+        assertRejected("--timing cannot be combined with --from", "--from", file, "--timing", "network");
+        assertRejected("has seed 1", "--from", file, "--seed", 2);
+        assertRejected("no places for agents that join", "--from", file, "--scenario", "tree-grows");
     }
 
     @Test
-    void wrongFilesAreRefused() throws IOException {
-        Path file = folder.resolve("s.murmur");
-        refused("does not exist", "--from", file);
+    void rejectsInvalidFilesAndSaveOptions() throws IOException {
+        Path file = directory.resolve("s.murmur");
+        assertRejected("does not exist", "--from", file);
         Files.writeString(file, "agents: 100, and so on");
-        refused("is no swarm that Murmur has saved", "--from", file);
+        assertRejected("is no swarm that Murmur has saved", "--from", file);
         SnapshotFile.write(file, "0.0.1", to -> to.writeInt(7));
-        refused("was saved by Murmur 0.0.1", "--from", file);
+        assertRejected("was saved by Murmur 0.0.1", "--from", file);
         assertEquals(0, run("--agents", 50, "--threads", 1, "--save", file), err.toString());
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
-        refused("is damaged", "--from", file);
-        refused("--save-at needs --save", "--save-at", 4);
-        refused("--save keeps one run", "--save", file, "--runs", 2);
+        assertRejected("is damaged", "--from", file);
+        assertRejected("--save-at needs --save", "--save-at", 4);
+        assertRejected("--save supports one run", "--save", file, "--runs", 2);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the simulator reads from its command line, and what it tells a newcomer. */
+/** The simulator's argument parsing, error messages and printed output. */
 class SimTextTest {
     private static final String CRASH_AND_PARTITION = """
             agents: 60
@@ -35,7 +35,7 @@ class SimTextTest {
     private final StringWriter out = new StringWriter();
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     private int run(String words) {
         return Main.command()
@@ -45,29 +45,29 @@ class SimTextTest {
     }
 
     private JsonNode result(String scenario, String options) throws IOException {
-        Path file = Files.writeString(folder.resolve("scenario.yaml"), scenario);
-        Path json = folder.resolve("out.json");
+        Path file = Files.writeString(directory.resolve("scenario.yaml"), scenario);
+        Path json = directory.resolve("out.json");
         assertEquals(0, run("--scenario " + file + " --json " + json + options), out::toString);
         return new ObjectMapper().readTree(json.toFile());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --loss 10%            | a share from 0 to 1, such as 0.1, not 10%
-            --agents 10k          | a whole number in digits, such as 10000, not 10k
+            --loss 10%            | a fraction from 0 to 1, such as 0.1, not 10%
+            --agents 10k          | an integer such as 10000, not 10k
             --agents 99999999999  | 99999999999 is out of range
             --agent 100           | Did you mean --agents
-            decide --seeds many   | a whole number in digits
+            decide --seeds many   | an integer such as
             decide --troubles all,fire | expected some of all, restart
             """)
-    void aMistakeSaysWhatIsExpected(String words, String message) {
+    void aUsageErrorStatesWhatIsExpected(String words, String message) {
         assertEquals(2, run(words));
         assertTrue(out.toString().contains(message), out::toString);
     }
 
     @Test
-    void aWordWithALeadingAtSignIsNoFileOfArguments() throws IOException {
-        Path file = Files.writeString(folder.resolve("words"), "calm");
+    void aLeadingAtSignDoesNotNameAnArgumentFile() throws IOException {
+        Path file = Files.writeString(directory.resolve("words"), "calm");
         assertEquals(2, run("--scenario @" + file));
         assertTrue(out.toString().contains("@" + file + ": expected a file"), out::toString);
     }
@@ -87,20 +87,20 @@ class SimTextTest {
     @Test
     void aByteOrderMarkIsSkipped() throws IOException {
         result("\uFEFFagents: 8", "");
-        Path json = folder.resolve("out.json");
+        Path json = directory.resolve("out.json");
         Files.writeString(json, "\uFEFF" + Files.readString(json));
         assertEquals(0, run("replay --agents 1 --rounds 0..1 --of " + json), out::toString);
-        Path voters = Files.writeString(folder.resolve("voters.yaml"), "\uFEFFquestions: [{by: o0}]");
+        Path voters = Files.writeString(directory.resolve("voters.yaml"), "\uFEFFquestions: [{by: o0}]");
         assertEquals(0, run("decide --scenario " + voters), out::toString);
     }
 
     @Test
-    void aRunGoesOnUntilTheSwarmHasRecoveredAndKeepsItsHash() throws IOException {
+    void waitingForRecoveryDoesNotChangeTheRunHash() throws IOException {
         JsonNode waited = result(CRASH_AND_PARTITION, "");
         for (JsonNode fault : waited.path("faults")) {
             assertTrue(fault.path("recoveredRounds").asInt() > 0, fault::toString);
         }
-        assertFalse(out.toString().contains("not over it"), out::toString);
+        assertFalse(out.toString().contains("not recovered"), out::toString);
         int cutOff = waited.path("faults").path(1).path("agents").asInt();
         assertTrue(cutOff > 10 && cutOff < 40, "about 40 % of 57: " + cutOff);
 
@@ -112,12 +112,12 @@ class SimTextTest {
     }
 
     @Test
-    void aFaultThatHitsNobodyIsOnlyCounted() throws IOException {
+    void aFaultThatAffectsNoAgentIsOnlyCounted() throws IOException {
         result(
                 "{agents: 8, faults: [{kind: leave, at: 1, count: 1}, {kind: restart, at: 9}, {kind: restart, at: 12}]}",
                 "");
         assertFalse(out.toString().contains("0 agents"), out::toString);
-        assertTrue(out.toString().contains("1 fault hit no agent"), out::toString);
+        assertTrue(out.toString().contains("1 fault affected no agent"), out::toString);
     }
 
     @Test
@@ -125,6 +125,6 @@ class SimTextTest {
         JsonNode run = result("{agents: 2, timing: network, network: {latency: {kind: constant, millis: 30}}}", "");
         double millis = run.path("updates").path("maxMillis").asDouble();
         assertTrue(millis >= 30 && millis < 60, "one hop: " + millis);
-        assertTrue(out.toString().matches("(?s).*time until all hold it +[345]\\d\\.\\d ms.*"), out::toString);
+        assertTrue(out.toString().matches("(?s).*time to reach all agents +[345]\\d\\.\\d ms.*"), out::toString);
     }
 }

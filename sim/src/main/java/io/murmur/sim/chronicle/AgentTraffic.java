@@ -2,7 +2,7 @@ package io.murmur.sim.chronicle;
 
 import io.murmur.sim.engine.DatagramSink;
 
-/** Counts the datagrams of each agent. The threads of several shards write, each at its own agents. */
+/** Counts datagrams per agent. Shard threads write concurrently, each only to its own agents' slots. */
 final class AgentTraffic implements DatagramSink {
     private final int[] sent;
     private final long[] bytesSent;
@@ -24,7 +24,7 @@ final class AgentTraffic implements DatagramSink {
 
     @Override
     public void lost(int sender, int receiver, long nowNanos) {
-        // it was sent, and is not received
+        // already counted as sent
     }
 
     @Override

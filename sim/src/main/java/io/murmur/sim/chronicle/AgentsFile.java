@@ -12,28 +12,28 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a row for each agent: what it sent and received, when updates reached it, and what became of it. */
+/** Writes one CSV row per agent: its traffic, its update delays and its final state. */
 public final class AgentsFile implements RunListener {
     private static final String COLUMNS = "seed,agent,region,group,state,crashes,datagrams_sent,bytes_sent,"
             + "datagrams_received,bytes_received,updates,least_ms,mean_ms,most_ms";
-    /** Up to so many updates have a column each. */
-    private static final int SINGLE_MAX = 10;
+    /** Each update gets its own column if the run has at most this many. */
+    private static final int UPDATE_COLUMNS_MAX = 10;
 
     private final CsvFile table;
-    private final int single;
+    private final int updateColumns;
     private AgentTraffic traffic = new AgentTraffic(0);
     private Delays delays = new Delays(0, 0);
-    private Lives lives = new Lives(0);
+    private Lives lifecycles = new Lives(0);
 
     /**
-     * Makes the file.
+     * Creates the file.
      *
      * @param updates the number of updates that each run writes
      */
     public AgentsFile(Path file, long updates) {
-        single = updates <= SINGLE_MAX ? (int) updates : 0;
+        updateColumns = updates <= UPDATE_COLUMNS_MAX ? (int) updates : 0;
         List<String> columns = new ArrayList<>(List.of(COLUMNS));
-        IntStream.rangeClosed(1, single).forEach(number -> columns.add("update_" + number + "_ms"));
+        IntStream.rangeClosed(1, updateColumns).forEach(number -> columns.add("update_" + number + "_ms"));
         table = new CsvFile(file, String.join(",", columns));
     }
 
@@ -41,8 +41,8 @@ public final class AgentsFile implements RunListener {
     public void prepares(Scenario scenario) {
         int places = scenario.places();
         traffic = new AgentTraffic(places);
-        delays = new Delays(places, single);
-        lives = new Lives(places);
+        delays = new Delays(places, updateColumns);
+        lifecycles = new Lives(places);
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class AgentsFile implements RunListener {
 
     @Override
     public void passed(Swarm swarm) {
-        lives.look(swarm, _ -> {});
+        lifecycles.look(swarm, _ -> {});
     }
 
     @Override
@@ -74,23 +74,23 @@ public final class AgentsFile implements RunListener {
     }
 
     private @Nullable Object[] row(Swarm swarm, int agent) {
-        boolean took = delays.count(agent) > 0;
+        boolean updated = delays.count(agent) > 0;
         List<@Nullable Object> cells = new ArrayList<>();
         cells.add(swarm.plan().seed());
         cells.add(agent);
         cells.add(swarm.plan().conditions().regions().of(agent));
         cells.add(group(swarm.agent(agent)));
         cells.add(Lives.state(swarm, agent));
-        cells.add(lives.crashes(agent));
+        cells.add(lifecycles.crashes(agent));
         cells.add(traffic.sent(agent));
         cells.add(traffic.bytesSent(agent));
         cells.add(traffic.received(agent));
         cells.add(traffic.bytesReceived(agent));
         cells.add(delays.count(agent));
-        cells.add(took ? CsvFile.millis(delays.least(agent)) : null);
-        cells.add(took ? CsvFile.millis(delays.mean(agent)) : null);
-        cells.add(took ? CsvFile.millis(delays.most(agent)) : null);
-        for (int update = 1; update <= single; update++) {
+        cells.add(updated ? CsvFile.millis(delays.least(agent)) : null);
+        cells.add(updated ? CsvFile.millis(delays.mean(agent)) : null);
+        cells.add(updated ? CsvFile.millis(delays.most(agent)) : null);
+        for (int update = 1; update <= updateColumns; update++) {
             long delay = delays.of(agent, update);
             cells.add(delay < 0 ? null : CsvFile.millis(delay));
         }

@@ -3,26 +3,26 @@ package io.murmur.sim.chronicle;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Counts the agents that take in an update within a round, by the time at which they do. At the end of each round this
- * becomes the next piece of the update's curve. So a curve needs the same memory for any number of agents.
+ * A histogram of the times at which agents apply an update during one round. At the end of the round it becomes the
+ * next segment of the update's curve, so memory use is independent of the swarm's size.
  */
 final class Arrivals {
     private final long roundNanos;
     private final long stepNanos;
     private final AtomicIntegerArray counts;
     private long holders = 1;
-    private boolean begun;
+    private boolean started;
 
-    /** Takes a point of the curve. */
+    /** Receives the points of the curve. */
     @FunctionalInterface
     interface Points {
         void add(long nanos, long holders);
     }
 
     /**
-     * Makes the counts of one update, which only its writer holds.
+     * Creates the histogram of an update that only its writer has.
      *
-     * @param stepNanos the time between two points of the curve at least
+     * @param stepNanos the minimum time between two points of the curve
      */
     Arrivals(long roundNanos, long stepNanos) {
         this.roundNanos = roundNanos;
@@ -30,24 +30,24 @@ final class Arrivals {
         counts = new AtomicIntegerArray((int) (roundNanos / stepNanos) + 2);
     }
 
-    /** Counts an agent that takes the update in so long after the round began. */
+    /** Counts an agent that applied the update {@code nanos} after the start of the round. */
     void add(long nanos) {
         counts.incrementAndGet(Math.clamp((nanos + stepNanos - 1) / stepNanos, 0, counts.length() - 1));
     }
 
     /**
-     * Ends a round. Agents that stopped did so before the round began. Agents that hold a later value of the key
-     * instead count from its end.
+     * Emits the points of the finished round. Agents that stopped are subtracted at its start; agents that have a newer
+     * value of the key are added at its end.
      *
-     * @param startNanos when the round began
-     * @param now how many live agents hold the update now
+     * @param startNanos the start of the round
+     * @param now the number of live agents that have the update at its end
      */
     void end(long startNanos, long now, Points points) {
         long before = Math.min(holders, now - arrived());
-        if (!begun || before != holders) {
+        if (!started || before != holders) {
             points.add(startNanos, before);
         }
-        begun = true;
+        started = true;
         holders = before;
         for (int step = 0; step < counts.length(); step++) {
             int count = counts.get(step);

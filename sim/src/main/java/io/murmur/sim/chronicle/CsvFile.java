@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A table of numbers as a file. The rows of several runs follow each other. */
+/** A CSV file that successive runs append to. Cells are not quoted. */
 final class CsvFile implements AutoCloseable {
     private static final int NANOS_PER_MICRO = 1_000;
     private static final int MICRO_DIGITS = 3;
@@ -16,18 +16,18 @@ final class CsvFile implements AutoCloseable {
     private final Path file;
     private final BufferedWriter out;
 
-    /** Opens the file and writes its first line. */
+    /** Opens the file and writes the header. */
     CsvFile(Path file, String columns) {
         this.file = file;
         try {
             out = Files.newBufferedWriter(file);
         } catch (IOException e) {
-            throw broken(e);
+            throw writeFailure(e);
         }
         write(columns);
     }
 
-    private UncheckedIOException broken(IOException e) {
+    private UncheckedIOException writeFailure(IOException e) {
         return new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
     }
 
@@ -44,26 +44,26 @@ final class CsvFile implements AutoCloseable {
         try {
             out.append(line).append('\n');
         } catch (IOException e) {
-            throw broken(e);
+            throw writeFailure(e);
         }
     }
 
-    /** Returns a time in milliseconds, to the microsecond, without zeros at the end. */
+    /** Formats a duration as milliseconds with microsecond precision and no trailing zeros. */
     static String millis(long nanos) {
         return plain(BigDecimal.valueOf(nanos / NANOS_PER_MICRO, MICRO_DIGITS));
     }
 
-    /** Returns a number without zeros at the end. */
+    /** Formats a number without trailing zeros. */
     static String plain(BigDecimal number) {
         return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
     }
 
-    /** Brings what was written to the disk, so that an interrupt leaves it there. */
+    /** Flushes the buffered rows so that they survive an interrupt. */
     void flush() {
         try {
             out.flush();
         } catch (IOException e) {
-            throw broken(e);
+            throw writeFailure(e);
         }
     }
 
@@ -72,7 +72,7 @@ final class CsvFile implements AutoCloseable {
         try {
             out.close();
         } catch (IOException e) {
-            throw broken(e);
+            throw writeFailure(e);
         }
     }
 }

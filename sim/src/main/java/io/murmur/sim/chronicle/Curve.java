@@ -3,10 +3,10 @@ package io.murmur.sim.chronicle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The curve of an update, with as many points as a picture shows. */
+/** The fraction of agents that have an update over time, downsampled for a chart. */
 public final class Curve {
-    /** A point is left out if its share of the agents differs by less from that of the point before. */
-    private static final double LEAST = 0.004;
+    /** Points whose fractions differ by less than this are merged. */
+    private static final double RESOLUTION = 0.004;
 
     private final long seed;
     private final int update;
@@ -14,10 +14,10 @@ public final class Curve {
     private boolean reachedAll;
 
     /**
-     * A point.
+     * A point of the curve.
      *
-     * @param nanos since the write
-     * @param share of the live agents that hold the update
+     * @param nanos time since the write
+     * @param share fraction of live agents that have the update
      */
     record Point(long nanos, double share) {}
 
@@ -29,7 +29,7 @@ public final class Curve {
     void add(long nanos, long holders, long live) {
         double share = live == 0 ? 0 : (double) holders / live;
         int size = points.size();
-        if (size > 1 && Math.abs(share - points.get(size - 2).share) < LEAST) {
+        if (size > 1 && Math.abs(share - points.get(size - 2).share) < RESOLUTION) {
             points.removeLast();
         }
         points.add(new Point(nanos, share));
@@ -40,7 +40,7 @@ public final class Curve {
         return seed;
     }
 
-    /** Returns the number of the update in its run. */
+    /** Returns the update's sequence number within its run. */
     public int update() {
         return update;
     }
@@ -54,7 +54,7 @@ public final class Curve {
         return points.isEmpty() ? 0 : points.getLast().nanos;
     }
 
-    /** Returns the share of the live agents that held the update at a time since its write. */
+    /** Returns the fraction of live agents that had the update {@code nanos} after the write. */
     public double at(long nanos) {
         double share = 0;
         for (Point point : points) {
@@ -66,7 +66,7 @@ public final class Curve {
         return share;
     }
 
-    /** Returns when a share of the live agents first held the update, or -1 if that never happened. */
+    /** Returns when the update first reached the given fraction of live agents, or -1 if it never did. */
     public long reached(double share) {
         return points.stream()
                 .filter(point -> point.share >= share)

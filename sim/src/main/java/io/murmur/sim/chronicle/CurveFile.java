@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
 
-/** Writes the curve of each update: how many agents held it at which time. */
+/** Writes, as CSV, the number of agents that have each update over time. */
 public final class CurveFile implements RunListener {
     private static final String COLUMNS = "seed,update,rounds,ms,holders,agents";
     private static final int ROUND_DIGITS = 4;

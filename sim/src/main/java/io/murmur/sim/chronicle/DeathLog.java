@@ -11,14 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Notes which agents crashed, and when others came to believe them dead. */
+/** Records crashes, and when other agents declared the crashed agents dead. */
 final class DeathLog {
     private final Map<Integer, Death> latest = new ConcurrentHashMap<>();
     private final List<Death> all = new ArrayList<>();
     private final LongAdder believed = new LongAdder();
     private final LongAdder wrong = new LongAdder();
 
-    /** One crash. */
+    /** One crash, with the times of its first and last detection. */
     private static final class Death {
         private final long nanos;
         private final AtomicLong first = new AtomicLong(Long.MAX_VALUE);
@@ -30,13 +30,13 @@ final class DeathLog {
     }
 
     /**
-     * Agents that crashed before the same round.
+     * The agents that crashed before the same round.
      *
-     * @param atMillis since the start of the run
-     * @param agents how many
-     * @param known how many of them some agent came to believe dead
-     * @param firstMillis from the crash until the first agent believed the first of them dead; -1 for never
-     * @param lastMillis until the last agent that came to believe it believed the last of them dead; -1 for never
+     * @param atMillis time since the start of the run
+     * @param agents how many crashed
+     * @param known how many of them were declared dead by at least one agent
+     * @param firstMillis time from the crash to the first detection; -1 if there was none
+     * @param lastMillis time from the crash to the last detection; -1 if there was none
      */
     public record Wave(double atMillis, int agents, int known, double firstMillis, double lastMillis) {}
 
@@ -59,22 +59,22 @@ final class DeathLog {
         all.add(death);
     }
 
-    /** Returns how often an agent has come to believe another dead so far. */
+    /** Returns how many times one agent has declared another dead. */
     long believed() {
         return believed.sum();
     }
 
-    /** Returns how often that was about an agent that had never crashed. */
+    /** Returns how many of those declarations concerned an agent that had never crashed. */
     long wrong() {
         return wrong.sum();
     }
 
-    /** Returns the crashes in the order of time. */
+    /** Returns the crashes in chronological order. */
     List<Wave> waves(long startNanos) {
         Map<Long, List<Death>> waves = new LinkedHashMap<>();
         all.forEach(death ->
                 waves.computeIfAbsent(death.nanos, _ -> new ArrayList<>()).add(death));
-        List<Wave> told = new ArrayList<>();
+        List<Wave> result = new ArrayList<>();
         waves.forEach((nanos, deaths) -> {
             List<Death> known =
                     deaths.stream().filter(death -> death.last.get() > 0).toList();
@@ -82,13 +82,13 @@ final class DeathLog {
                     known.stream().mapToLong(death -> death.first.get()).min().orElse(-1);
             long last =
                     known.stream().mapToLong(death -> death.last.get()).max().orElse(-1);
-            told.add(new Wave(
+            result.add(new Wave(
                     Moment.millis(nanos - startNanos),
                     deaths.size(),
                     known.size(),
                     first < 0 ? -1 : Moment.millis(first - nanos),
                     last < 0 ? -1 : Moment.millis(last - nanos)));
         });
-        return told;
+        return result;
     }
 }

@@ -4,22 +4,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * How long updates took to each agent. The first few updates are kept one by one, and all of them together. Times are
- * in nanoseconds.
- */
+/** Update delays per agent, in nanoseconds: individual delays for the first few updates, and aggregates over all. */
 final class Delays {
     private final int kept;
-    private final List<long[]> single = new CopyOnWriteArrayList<>();
+    private final List<long[]> perUpdate = new CopyOnWriteArrayList<>();
     private final int[] counts;
     private final long[] sums;
     private final long[] least;
     private final long[] most;
 
     /**
-     * Makes the delays of a run.
+     * Creates empty statistics.
      *
-     * @param kept updates that are kept one by one
+     * @param kept the number of updates whose delays are stored individually
      */
     Delays(int places, int kept) {
         this.kept = kept;
@@ -30,19 +27,19 @@ final class Delays {
     }
 
     void wrote() {
-        if (single.size() < kept) {
+        if (perUpdate.size() < kept) {
             long[] delays = new long[counts.length];
             Arrays.fill(delays, -1);
-            single.add(delays);
+            perUpdate.add(delays);
         }
     }
 
     void took(WrittenUpdate update, int agent, long nanos) {
         long delay = nanos - update.nanos();
-        if (update.number() <= single.size()) {
-            long[] delays = single.get(update.number() - 1);
+        if (update.number() <= perUpdate.size()) {
+            long[] delays = perUpdate.get(update.number() - 1);
             if (delays[agent] >= 0) {
-                return; // it lost the update with its state, and has got it again
+                return; // received again after a restart without state
             }
             delays[agent] = delay;
         }
@@ -52,12 +49,12 @@ final class Delays {
         counts[agent]++;
     }
 
-    /** Returns the delay of an update with a number from 1, or -1 if the agent never got it. */
+    /** Returns the delay of an update (numbered from 1), or -1 if the agent never received it. */
     long of(int agent, int update) {
-        return update <= single.size() ? single.get(update - 1)[agent] : -1;
+        return update <= perUpdate.size() ? perUpdate.get(update - 1)[agent] : -1;
     }
 
-    /** Returns how many updates an agent took in. */
+    /** Returns how many updates an agent applied. */
     int count(int agent) {
         return counts[agent];
     }

@@ -8,9 +8,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Notes which agents became leaders. */
+/** Counts the elections won and retains the earliest ones. */
 final class ElectionLog {
-    private static final int KEPT = 100;
+    private static final int RETAINED_MAX = 100;
 
     private final TreeSet<Won> first = new TreeSet<>(Comparator.comparingDouble(Won::atMillis)
             .thenComparingInt(Won::agent)
@@ -18,11 +18,11 @@ final class ElectionLog {
     private long count;
 
     /**
-     * An agent won an election.
+     * An election that an agent won.
      *
-     * @param atMillis since the start of the run
+     * @param atMillis time since the start of the run
      * @param level 0 for a group of agents
-     * @param candidacyMillis from standing to winning
+     * @param candidacyMillis time from becoming a candidate to becoming leader
      */
     public record Won(double atMillis, int level, String group, int agent, long term, double candidacyMillis) {}
 
@@ -41,7 +41,7 @@ final class ElectionLog {
     private synchronized void add(Won election) {
         count++;
         first.add(election);
-        if (first.size() > KEPT) {
+        if (first.size() > RETAINED_MAX) {
             first.pollLast();
         }
     }
@@ -50,7 +50,7 @@ final class ElectionLog {
         return count;
     }
 
-    /** Returns the first elections in the order of time. */
+    /** Returns the earliest elections in chronological order. */
     synchronized List<Won> first() {
         return List.copyOf(first);
     }

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The tree of groups, as its agents know it at the end of a run. */
+/** Reconstructs the tree of groups from the agents' views at the end of a run. */
 final class GroupTree {
     private GroupTree() {}
 
     /**
-     * A group.
+     * One group of the tree.
      *
-     * @param parent the group above it, or an empty text
+     * @param parent the parent group's id, or empty for a root
      * @param level 0 for a group of agents
-     * @param leader the agent that leads it, or -1 if it names none
-     * @param agents live agents in it and below it
+     * @param leader the leader's index, or -1 if there is none
+     * @param agents the number of live agents in its subtree
      */
     public record Group(String id, String parent, int level, int leader, int agents) {
         private Group with(int more) {
@@ -51,7 +51,7 @@ final class GroupTree {
         return List.copyOf(groups.values());
     }
 
-    /** Returns what an agent knows of the tree; nothing in a flat swarm. */
+    /** Returns an agent's view of the tree, which is empty in a flat swarm. */
     static KnownTree tree(@Nullable Agent agent) {
         return agent != null && agent.extension() instanceof Hierarchy hierarchy ? hierarchy.tree() : KnownTree.NONE;
     }

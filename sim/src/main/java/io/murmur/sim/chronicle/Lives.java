@@ -8,34 +8,34 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/** Notices agents that crash and start, by looking at all of them after each round. */
+/** Detects crashes and starts by polling all agents after each round. */
 final class Lives {
     private final BitSet up = new BitSet();
     private final int[] crashes;
     private final Map<Integer, Long> started = new HashMap<>();
-    private boolean begun;
+    private boolean polled;
 
     Lives(int places) {
         crashes = new int[places];
     }
 
-    /** Looks at all agents, and names those that crashed since the last look. */
+    /** Polls all agents and reports those that crashed since the previous poll. */
     void look(Swarm swarm, IntConsumer crashed) {
-        long began = swarm.nowNanos() - swarm.plan().settings().gossip().intervalNanos();
+        long roundStart = swarm.nowNanos() - swarm.plan().settings().gossip().intervalNanos();
         for (int agent = 0; agent < crashes.length; agent++) {
             boolean runs = swarm.running(agent);
             if (runs == up.get(agent)) {
                 continue;
             }
-            if (runs && begun) {
-                started.put(agent, began);
+            if (runs && polled) {
+                started.put(agent, roundStart);
             } else if (!runs && !left(swarm, agent)) {
                 crashes[agent]++;
                 crashed.accept(agent);
             }
             up.set(agent, runs);
         }
-        begun = true;
+        polled = true;
     }
 
     private static boolean left(Swarm swarm, int index) {
@@ -47,7 +47,7 @@ final class Lives {
         return crashes[agent];
     }
 
-    /** Returns how many agents run. */
+    /** Returns the number of running agents. */
     int running() {
         return up.cardinality();
     }
@@ -57,7 +57,7 @@ final class Lives {
         return started.getOrDefault(agent, 0L);
     }
 
-    /** Returns what has become of an agent. */
+    /** Returns the value of the CSV column {@code state}. */
     static String state(Swarm swarm, int agent) {
         if (swarm.agent(agent) == null) {
             return "absent";

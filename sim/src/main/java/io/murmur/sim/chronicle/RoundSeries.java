@@ -3,7 +3,7 @@ package io.murmur.sim.chronicle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Figures of each round. If there are too many rounds for a picture, neighbouring ones are added up. */
+/** Per-round counters. Adjacent rounds are merged when there are too many for a chart. */
 final class RoundSeries {
     private static final int MAX = 1_024;
 
@@ -38,7 +38,7 @@ final class RoundSeries {
         }
     }
 
-    /** Returns how many rounds each sum is of. The last may be of fewer. */
+    /** Returns the number of rounds per bucket. The last bucket may have fewer. */
     int width() {
         return width;
     }

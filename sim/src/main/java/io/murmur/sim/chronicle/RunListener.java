@@ -7,49 +7,49 @@ import io.murmur.sim.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down one side of a run. The threads that work on the agents call {@link #took} and {@link #saw}, one thread at
- * a time for one agent. All other methods are called between two rounds.
+ * Records one aspect of a run. Worker threads call {@link #took} and {@link #saw} concurrently, but never for the same
+ * agent. All other methods are called between rounds.
  */
 public interface RunListener extends AutoCloseable {
-    /** Learns that a run is being prepared. */
+    /** Called before the swarm of a run is built. */
     default void prepares(Scenario scenario) {}
 
-    /** Takes the swarm of that run, before its first round. */
+    /** Called before the first round. */
     default void begins(Swarm swarm) {}
 
-    /** Learns that an update was written. */
+    /** Called when an update is written. */
     default void wrote(WrittenUpdate update) {}
 
     /**
-     * Learns that an agent takes in an update. The writer does so, too. An agent that started again without its state
-     * may do so again.
+     * Called when an agent, including the writer, applies an update. An agent that restarts without its state may apply
+     * it again.
      *
-     * @param from the id of the agent that sent it; 0 at the writer
+     * @param from the sender's id; 0 for the writer
      */
     default void took(WrittenUpdate update, int agent, long from, long nowNanos) {}
 
-    /** Takes an event of an agent. The ends of exchanges are left out. */
+    /** Called for each event of an agent, except the ends of exchanges. */
     default void saw(int agent, long nowNanos, Event event) {}
 
-    /** Returns what watches the agents' datagrams, or null. */
+    /** Returns a sink for the agents' datagrams, or null if none is needed. */
     default @Nullable DatagramSink datagrams() {
         return null;
     }
 
     /**
-     * Learns how many live agents held an update at a time. The times of an update never go back.
+     * Reports how many live agents had an update at a given time. For each update, times never decrease.
      *
-     * @param sinceNanos from the write on
+     * @param sinceNanos time since the write
      */
     default void held(WrittenUpdate update, long sinceNanos, long holders, long live) {}
 
-    /** Learns that a round has passed. */
+    /** Called after each round. */
     default void passed(Swarm swarm) {}
 
-    /** Learns that the run is over. */
+    /** Called after the last round. */
     default void ends(Swarm swarm) {}
 
-    /** Learns that no more runs follow. */
+    /** Called after the last run. */
     @Override
     default void close() {}
 }

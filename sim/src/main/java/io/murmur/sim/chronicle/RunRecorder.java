@@ -15,71 +15,70 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one run: recognises its updates among all events, and tells scribes what becomes of them. */
+/** Tracks the updates of one run in its event stream and notifies the listeners. */
 public final class RunRecorder implements Chronicler {
     /** The time between two points of a curve in network timing. */
     private static final long STEP_NANOS = 100_000;
 
-    private final List<RunListener> scribes;
-    private final Map<EntryId, Followed> updates = new ConcurrentHashMap<>();
+    private final List<RunListener> listeners;
+    private final Map<EntryId, Tracked> updates = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
     private long intervalNanos;
     private long stepNanos;
-    private long roundNanos;
+    private long roundStartNanos;
 
-    /** What tells an update from all others. */
+    /** Identifies an update. */
     private record EntryId(long version, long owner) {
         static EntryId of(Entry entry) {
             return new EntryId(entry.version(), entry.owner());
         }
     }
 
-    /** An update on its way. */
-    private static final class Followed {
+    /** An update whose spread is tracked. */
+    private static final class Tracked {
         private final WrittenUpdate update;
-        /** Null as soon as all live agents hold the update, or none. */
+        /** Null once all live agents have the update, or none has. */
         private volatile @Nullable Arrivals arrivals;
 
-        Followed(WrittenUpdate update, Arrivals arrivals) {
+        Tracked(WrittenUpdate update, Arrivals arrivals) {
             this.update = update;
             this.arrivals = arrivals;
         }
     }
 
     /**
-     * Makes the chronicle of one run.
+     * Creates the recorder of one run.
      *
-     * @param scribes write it down; they may have written earlier runs
-     * @param scenario of the run
+     * @param listeners may be shared with earlier runs
      */
-    public RunRecorder(List<RunListener> scribes, Scenario scenario) {
-        this.scribes = List.copyOf(scribes);
-        scribes.forEach(scribe -> scribe.prepares(scenario));
+    public RunRecorder(List<RunListener> listeners, Scenario scenario) {
+        this.listeners = List.copyOf(listeners);
+        listeners.forEach(listener -> listener.prepares(scenario));
     }
 
-    /** The sink of any shard. */
-    private final class Reader implements EventSink {
+    /** The event sink of one shard. */
+    private final class ShardSink implements EventSink {
         private final @Nullable DatagramSink datagrams;
 
-        Reader(@Nullable DatagramSink datagrams) {
+        ShardSink(@Nullable DatagramSink datagrams) {
             this.datagrams = datagrams;
         }
 
         @Override
         public void observe(int agent, long nowNanos, Event event) {
             if (event instanceof Event.EntryApplied applied) {
-                Followed followed = updates.get(EntryId.of(applied.entry()));
-                if (followed != null) {
-                    Arrivals arrivals = followed.arrivals;
+                Tracked tracked = updates.get(EntryId.of(applied.entry()));
+                if (tracked != null) {
+                    Arrivals arrivals = tracked.arrivals;
                     if (arrivals != null) {
-                        arrivals.add(nowNanos - roundNanos);
+                        arrivals.add(nowNanos - roundStartNanos);
                     }
-                    scribes.forEach(scribe -> scribe.took(followed.update, agent, applied.from(), nowNanos));
+                    listeners.forEach(listener -> listener.took(tracked.update, agent, applied.from(), nowNanos));
                 }
             } else if (event instanceof Event.EntryWritten written) {
                 write(written.entry(), agent, nowNanos);
             }
-            scribes.forEach(scribe -> scribe.saw(agent, nowNanos, event));
+            listeners.forEach(listener -> listener.saw(agent, nowNanos, event));
         }
 
         @Override
@@ -95,53 +94,53 @@ public final class RunRecorder implements Chronicler {
 
     private void write(Entry entry, int writer, long nowNanos) {
         WrittenUpdate update = new WrittenUpdate(entry, numbers.incrementAndGet(), writer, nowNanos);
-        updates.put(EntryId.of(entry), new Followed(update, new Arrivals(intervalNanos, stepNanos)));
-        scribes.forEach(scribe -> scribe.wrote(update));
-        scribes.forEach(scribe -> scribe.took(update, writer, 0, nowNanos));
+        updates.put(EntryId.of(entry), new Tracked(update, new Arrivals(intervalNanos, stepNanos)));
+        listeners.forEach(listener -> listener.wrote(update));
+        listeners.forEach(listener -> listener.took(update, writer, 0, nowNanos));
     }
 
     @Override
     public EventSink open(int first, int count) {
-        List<DatagramSink> sinks = scribes.stream()
+        List<DatagramSink> sinks = listeners.stream()
                 .map(RunListener::datagrams)
                 .filter(Objects::nonNull)
                 .toList();
-        return new Reader(sinks.isEmpty() ? null : DatagramSink.all(sinks));
+        return new ShardSink(sinks.isEmpty() ? null : DatagramSink.all(sinks));
     }
 
     @Override
     public void begins(Swarm swarm) {
         intervalNanos = swarm.plan().settings().gossip().intervalNanos();
         stepNanos = swarm.plan().timing() == TimingKind.LOCKSTEP ? intervalNanos : STEP_NANOS;
-        roundNanos = swarm.nowNanos();
-        scribes.forEach(scribe -> scribe.begins(swarm));
+        roundStartNanos = swarm.nowNanos();
+        listeners.forEach(listener -> listener.begins(swarm));
     }
 
     @Override
     public void held(Entry entry, long holders, long live) {
-        Followed followed = updates.get(EntryId.of(entry));
-        Arrivals arrivals = followed == null ? null : followed.arrivals;
-        if (followed == null || arrivals == null) {
+        Tracked tracked = updates.get(EntryId.of(entry));
+        Arrivals arrivals = tracked == null ? null : tracked.arrivals;
+        if (tracked == null || arrivals == null) {
             return;
         }
-        WrittenUpdate update = followed.update;
+        WrittenUpdate update = tracked.update;
         arrivals.end(
-                roundNanos,
+                roundStartNanos,
                 holders,
-                (nanos, now) -> scribes.forEach(scribe -> scribe.held(update, nanos - update.nanos(), now, live)));
+                (nanos, now) -> listeners.forEach(listener -> listener.held(update, nanos - update.nanos(), now, live)));
         if (holders == 0 || holders == live) {
-            followed.arrivals = null;
+            tracked.arrivals = null;
         }
     }
 
     @Override
     public void passed(Swarm swarm) {
-        roundNanos = swarm.nowNanos();
-        scribes.forEach(scribe -> scribe.passed(swarm));
+        roundStartNanos = swarm.nowNanos();
+        listeners.forEach(listener -> listener.passed(swarm));
     }
 
     @Override
     public void ends(Swarm swarm) {
-        scribes.forEach(scribe -> scribe.ends(swarm));
+        listeners.forEach(listener -> listener.ends(swarm));
     }
 }

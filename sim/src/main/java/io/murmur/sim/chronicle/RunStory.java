@@ -3,10 +3,10 @@ package io.murmur.sim.chronicle;
 import java.util.List;
 
 /**
- * What a report tells of one run.
+ * The data of one run for the HTML report.
  *
- * @param curves of its first updates
- * @param details are told of one run only
+ * @param curves the curves of its first updates
+ * @param details shown for only one of the report's runs
  */
 public record RunStory(List<Curve> curves, Details details) {
     public RunStory {
@@ -14,18 +14,18 @@ public record RunStory(List<Curve> curves, Details details) {
     }
 
     /**
-     * The details of a run. Figures of rounds are sums over so many rounds, and over all agents.
+     * The details of a run. Each element of a series covers {@code roundsPerFigure} rounds and all agents.
      *
-     * @param roundMillis how long a round takes
-     * @param roundsPerFigure rounds that each figure is of
-     * @param datagrams sent
-     * @param lost datagrams that the network lost
-     * @param bytes sent
-     * @param deathsBelieved how often an agent came to believe another one dead
-     * @param elections won
-     * @param live agents that ran at their end
-     * @param wronglyBelievedDead how often an agent believed one dead that had never crashed
-     * @param electionCount elections, those included that are not in the list
+     * @param roundMillis the duration of a round
+     * @param roundsPerFigure the number of rounds per element
+     * @param datagrams datagrams sent
+     * @param lost datagrams lost by the network
+     * @param bytes bytes sent
+     * @param deathsBelieved how many times one agent declared another dead
+     * @param elections elections won
+     * @param live agents running at the end of those rounds
+     * @param wronglyBelievedDead how many times an agent that had never crashed was declared dead
+     * @param electionCount all elections, including those that {@code won} omits
      */
     public record Details(
             double roundMillis,
@@ -42,7 +42,7 @@ public record RunStory(List<Curve> curves, Details details) {
             List<ElectionLog.Won> won,
             List<GroupTree.Group> groups,
             List<SlowPath> paths) {
-        /** Nothing was seen. */
+        /** Empty details. */
         public static final Details NONE = new Details(
                 0, 1, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, 0, List.of(),
                 List.of(), List.of());

@@ -3,11 +3,11 @@ package io.murmur.sim.chronicle;
 import java.util.List;
 
 /**
- * The way of an update to the agent that had it last.
+ * The path of an update to the last agent that received it.
  *
- * @param update its number
- * @param writtenMillis when it was written, since the start of the run
- * @param missing live agents that never had it
+ * @param update its sequence number
+ * @param writtenMillis the time of the write, since the start of the run
+ * @param missing the number of live agents that never received it
  */
 public record SlowPath(int update, double writtenMillis, List<Hop> hops, int missing) {
     public SlowPath {
@@ -15,11 +15,11 @@ public record SlowPath(int update, double writtenMillis, List<Hop> hops, int mis
     }
 
     /**
-     * A step of the way.
+     * One hop of the path.
      *
-     * @param atMillis when the receiver had the update, since the write
-     * @param waitedMillis since the sender had it
-     * @param why what held it up, in words
+     * @param atMillis time from the write until the receiver had the update
+     * @param waitedMillis time since the sender had it
+     * @param why a human-readable cause of the delay
      */
     public record Hop(int from, int to, double atMillis, double waitedMillis, String why) {}
 

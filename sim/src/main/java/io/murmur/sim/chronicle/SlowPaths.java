@@ -9,29 +9,29 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds the slowest ways of updates, and what held them up. */
+/** Finds the slowest update paths and the causes of their delays. */
 final class SlowPaths {
-    private static final int TOLD = 3;
+    private static final int PATHS_MAX = 3;
 
     private final Scenario scenario;
     private final Swarm swarm;
-    private final Lives lives;
+    private final Lives lifecycles;
     private final long startNanos;
     private final long intervalNanos;
 
-    SlowPaths(Scenario scenario, Swarm swarm, Lives lives, long startNanos) {
+    SlowPaths(Scenario scenario, Swarm swarm, Lives lifecycles, long startNanos) {
         this.scenario = scenario;
         this.swarm = swarm;
-        this.lives = lives;
+        this.lifecycles = lifecycles;
         this.startNanos = startNanos;
         intervalNanos = swarm.plan().settings().gossip().intervalNanos();
     }
 
-    /** Returns the ways of the updates that took longest. */
+    /** Returns the paths of the slowest updates. */
     List<SlowPath> of(List<SpreadTree> updates) {
         return updates.stream()
                 .sorted(Comparator.comparingLong(this::slowness).reversed())
-                .limit(TOLD)
+                .limit(PATHS_MAX)
                 .map(this::path)
                 .toList();
     }
@@ -41,9 +41,9 @@ final class SlowPaths {
         return missing(tree) > 0 ? Long.MAX_VALUE : last < 0 ? 0 : tree.nanos(last);
     }
 
-    /** Returns the agent that had the update last. Of one that was down when it was written, the wait tells nothing. */
+    /** Returns the last agent to receive the update, ignoring agents that started after the write. */
     private int last(SpreadTree tree) {
-        return tree.last(agent -> lives.started(agent) <= tree.update().nanos());
+        return tree.last(agent -> lifecycles.started(agent) <= tree.update().nanos());
     }
 
     private int missing(SpreadTree tree) {
@@ -59,7 +59,7 @@ final class SlowPaths {
         int to = last(tree);
         while (to >= 0 && tree.source(to) != 0) {
             int from = index(tree.source(to));
-            // an agent that lost its state may have sent the update before it had it again
+            // an agent that lost its state may appear to have sent the update before receiving it
             if (from < 0 || !tree.has(from) || tree.nanos(from) > tree.nanos(to) || hops.size() == tree.places()) {
                 break;
             }
@@ -85,21 +85,21 @@ final class SlowPaths {
         return new SlowPath.Hop(from, to, Moment.millis(got), Moment.millis(got - had), why(tree, from, to));
     }
 
-    /** Says what held an update up between two agents. What was seen comes before what only explains it. */
+    /** Describes what delayed an update between two agents. Observed causes come before inferred ones. */
     private String why(SpreadTree tree, int from, int to) {
         List<String> why = new ArrayList<>();
         long written = tree.update().nanos();
         long had = written + tree.nanos(from);
         long got = written + tree.nanos(to);
         if (got - had <= intervalNanos) {
-            return "nothing: told within a round";
+            return "none: sent within one round";
         }
-        if (lives.started(to) > had) {
+        if (lifecycles.started(to) > had) {
             why.add(String.format(
                     Locale.ROOT,
                     "agent %,d was down until %,.0f ms",
                     to,
-                    Moment.millis(Math.max(0, lives.started(to) - written))));
+                    Moment.millis(Math.max(0, lifecycles.started(to) - written))));
         }
         for (Fault fault : scenario.faults()) {
             if (fault.severs() && round(had) < fault.to() && round(got) >= fault.from()) {
@@ -110,18 +110,18 @@ final class SlowPaths {
         if (tree.lost(to) > 0) {
             why.add(String.format(
                     Locale.ROOT,
-                    "the network lost %,d %s to agent %,d from agents that had it",
+                    "the network lost %,d %s to agent %,d from agents that had the update",
                     tree.lost(to),
                     tree.lost(to) == 1 ? "datagram" : "datagrams",
                     to));
         }
-        int told = tree.told(tree.source(to), tree.nanos(to));
-        if (told > 0) {
+        int served = tree.told(tree.source(to), tree.nanos(to));
+        if (served > 0) {
             why.add(String.format(
-                    Locale.ROOT, "agent %,d told %,d %s before", from, told, told == 1 ? "other" : "others"));
+                    Locale.ROOT, "agent %,d sent it to %,d %s first", from, served, served == 1 ? "peer" : "peers"));
         }
         if (why.isEmpty()) {
-            why.add("no agent that had it met this one");
+            why.add("no exchange with an agent that had the update");
         }
         return String.join("; ", why);
     }

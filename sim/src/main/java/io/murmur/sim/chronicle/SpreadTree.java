@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.IntPredicate;
 
-/** Which agent had an update from which other one, and when. */
+/** The dissemination tree of one update: when each agent received it, and from which agent. */
 final class SpreadTree {
     private static final int NEVER = -1;
     private static final int NANOS_PER_MICRO = 1_000;
@@ -26,7 +26,7 @@ final class SpreadTree {
         return update;
     }
 
-    /** Notes that an agent has the update from the agent with an id. Only the first time counts. */
+    /** Records that an agent received the update from the agent with id {@code from}. Only the first receipt counts. */
     void took(int agent, long from, long nowNanos) {
         if (micros[agent] == NEVER) {
             sources[agent] = from;
@@ -34,7 +34,7 @@ final class SpreadTree {
         }
     }
 
-    /** Notes a lost datagram. It matters if it might have brought the update. */
+    /** Counts a lost datagram if it could have delivered the update. */
     void lost(int sender, int receiver) {
         if (receiver >= 0 && receiver < micros.length && has(sender) && !has(receiver)) {
             lost.incrementAndGet(receiver);
@@ -49,38 +49,38 @@ final class SpreadTree {
         return micros[agent] != NEVER;
     }
 
-    /** Returns when an agent had the update, in nanoseconds since the write. */
+    /** Returns when an agent received the update, in nanoseconds since the write. */
     long nanos(int agent) {
         return (long) micros[agent] * NANOS_PER_MICRO;
     }
 
-    /** Returns the id of the agent that sent it to an agent; 0 for the writer. */
+    /** Returns the id of the agent that sent the update to {@code agent}; 0 for the writer. */
     long source(int agent) {
         return sources[agent];
     }
 
-    /** Returns how many datagrams to an agent were lost that came from agents that had the update. */
+    /** Returns how many lost datagrams could have delivered the update to an agent. */
     int lost(int agent) {
         return lost.get(agent);
     }
 
-    /** Returns which of some agents had the update last, or -1 if none has it. */
-    int last(IntPredicate some) {
+    /** Returns the last matching agent to receive the update, or -1 if none received it. */
+    int last(IntPredicate filter) {
         int last = -1;
         for (int agent = 0; agent < micros.length; agent++) {
-            if (has(agent) && some.test(agent) && (last < 0 || micros[agent] > micros[last])) {
+            if (has(agent) && filter.test(agent) && (last < 0 || micros[agent] > micros[last])) {
                 last = agent;
             }
         }
         return last;
     }
 
-    /** Returns how many agents had the update from the agent with an id before a time. */
+    /** Returns how many agents received the update from the agent with this id before the given time. */
     int told(long id, long beforeNanos) {
-        int told = 0;
+        int count = 0;
         for (int agent = 0; agent < micros.length; agent++) {
-            told += has(agent) && sources[agent] == id && nanos(agent) < beforeNanos ? 1 : 0;
+            count += has(agent) && sources[agent] == id && nanos(agent) < beforeNanos ? 1 : 0;
         }
-        return told;
+        return count;
     }
 }

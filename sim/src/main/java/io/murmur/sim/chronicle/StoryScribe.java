@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a report tells of each run. */
+/** Collects a {@link RunStory} of each run for the HTML report. */
 public final class StoryScribe implements RunListener, DatagramSink {
-    /** The most curves of a run. The first updates have one. */
+    /** Only this many updates of a run, the earliest, get a curve. */
     private static final int CURVES_MAX = 200;
-    /** The memory for who told whom, in agents times updates. One update has it in any swarm. */
+    /** Bounds the memory of spread trees, in agents times updates. The first update always gets a tree. */
     private static final int TREES_MAX = 4_000_000;
 
     private Scenario scenario;
@@ -26,15 +26,15 @@ public final class StoryScribe implements RunListener, DatagramSink {
     private DeathLog deaths = new DeathLog();
     private ElectionLog elections = new ElectionLog();
     private RoundSeries series = new RoundSeries();
-    private Lives lives = new Lives(0);
+    private Lives lifecycles = new Lives(0);
     private long[] before = new long[0];
     private long seed;
     private long startNanos;
 
     /**
-     * Makes the scribe of some runs.
+     * Creates a collector for successive runs.
      *
-     * @param finished takes the story of each run
+     * @param finished receives the recording of each run
      */
     public StoryScribe(Scenario scenario, Consumer<RunStory> finished) {
         this.scenario = scenario;
@@ -49,7 +49,7 @@ public final class StoryScribe implements RunListener, DatagramSink {
         deaths = new DeathLog();
         elections = new ElectionLog();
         series = new RoundSeries();
-        lives = new Lives(next.places());
+        lifecycles = new Lives(next.places());
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class StoryScribe implements RunListener, DatagramSink {
         seed = swarm.plan().seed();
         startNanos = Swarm.EPOCH_NANOS;
         before = figures(swarm);
-        lives.look(swarm, _ -> {});
+        lifecycles.look(swarm, _ -> {});
     }
 
     @Override
@@ -95,12 +95,12 @@ public final class StoryScribe implements RunListener, DatagramSink {
 
     @Override
     public void sent(int sender, int bytes) {
-        // the swarm counts them
+        // counted by the swarm
     }
 
     @Override
     public void received(int receiver, int bytes) {
-        // the swarm counts them
+        // counted by the swarm
     }
 
     @Override
@@ -118,7 +118,7 @@ public final class StoryScribe implements RunListener, DatagramSink {
     @Override
     public void passed(Swarm swarm) {
         long crashed = swarm.nowNanos() - roundNanos(swarm);
-        lives.look(swarm, agent -> deaths.crashed(agent, crashed));
+        lifecycles.look(swarm, agent -> deaths.crashed(agent, crashed));
         long[] now = figures(swarm);
         long[] change = IntStream.range(0, now.length)
                 .mapToLong(i -> now[i] - before[i])
@@ -134,7 +134,7 @@ public final class StoryScribe implements RunListener, DatagramSink {
     private long[] figures(Swarm swarm) {
         Figures figures = swarm.figures();
         return new long[] {
-            figures.sent(), figures.lost(), figures.bytesSent(), deaths.believed(), elections.count(), lives.running()
+            figures.sent(), figures.lost(), figures.bytesSent(), deaths.believed(), elections.count(), lifecycles.running()
         };
     }
 
@@ -164,7 +164,7 @@ public final class StoryScribe implements RunListener, DatagramSink {
                 elections.count(),
                 elections.first(),
                 GroupTree.of(swarm),
-                new SlowPaths(scenario, swarm, lives, startNanos).of(trees));
+                new SlowPaths(scenario, swarm, lifecycles, startNanos).of(trees));
     }
 
     private List<Long> column(int figure) {

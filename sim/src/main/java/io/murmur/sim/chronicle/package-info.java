@@ -1,6 +1,6 @@
 /**
- * What a run did in detail. {@link io.murmur.sim.chronicle.RunRecorder} follows it, and each
- * {@link io.murmur.sim.chronicle.RunListener} writes a file or a page of it.
+ * Detailed recordings of a run. {@link io.murmur.sim.chronicle.RunRecorder} tracks the run and notifies each
+ * {@link io.murmur.sim.chronicle.RunListener}, which produces a CSV file or the data for a page.
  */
 @NullMarked
 package io.murmur.sim.chronicle;

@@ -3,7 +3,7 @@ package io.murmur.sim.cli;
 import io.murmur.telemetry.vocabulary.Build;
 import picocli.CommandLine.IVersionProvider;
 
-/** Names the version of this build. */
+/** Provides the output of {@code --version}. */
 final class BuildVersion implements IVersionProvider {
     @Override
     public String[] getVersion() {

@@ -15,22 +15,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates some swarms, and tells once how they did: after the last run, or when the user interrupts. */
+/** Simulates several swarms and prints the report once: after the last run, or on an interrupt. */
 final class ForecastRun {
     private final Map<String, SwarmSpec> swarms;
     private final ForecastReport report;
     private final int runs;
     private final @Nullable Path json;
     private final PrintWriter out;
-    private final Map<String, List<ForecastResult>> found = new LinkedHashMap<>();
-    private boolean told;
+    private final Map<String, List<ForecastResult>> results = new LinkedHashMap<>();
+    private boolean printed;
 
     /**
-     * Makes the runs of some swarms.
+     * Prepares the runs.
      *
-     * @param report without swarms
-     * @param runs of each swarm
-     * @param json where to write the report, too; null for nowhere
+     * @param report an empty report
+     * @param runs the number of runs per swarm
+     * @param json the file for the JSON report, or null
      */
     ForecastRun(Map<String, SwarmSpec> swarms, ForecastReport report, int runs, @Nullable Path json, PrintWriter out) {
         this.swarms = swarms;
@@ -40,7 +40,7 @@ final class ForecastRun {
         this.out = out;
     }
 
-    /** Does all runs, each swarm with the same seeds. */
+    /** Runs all simulations, using the same seeds for each swarm. */
     void play(long seed, int threads) throws IOException {
         Thread interrupted = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
@@ -50,7 +50,7 @@ final class ForecastRun {
                     add(each.getKey(), Forecaster.of(each.getValue(), ForecastPlan.USUAL, seed + run, threads));
                 }
             }
-            tell();
+            printOnce();
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         } finally {
@@ -58,32 +58,32 @@ final class ForecastRun {
         }
     }
 
-    synchronized void add(String name, ForecastResult outlook) {
-        found.computeIfAbsent(name, first -> new ArrayList<>()).add(outlook);
+    synchronized void add(String name, ForecastResult result) {
+        results.computeIfAbsent(name, first -> new ArrayList<>()).add(result);
     }
 
-    /** Tells what is finished, unless everything is told. */
+    /** Reports the finished runs, unless the report has already been printed. */
     synchronized void interrupted() {
-        int finished = found.values().stream().mapToInt(List::size).sum();
-        if (!told) {
+        int finished = results.values().stream().mapToInt(List::size).sum();
+        if (!printed) {
             out.printf("%nInterrupted after %d of %d runs.%n", finished, runs * swarms.size());
             out.flush();
             report.interrupted(finished);
             if (finished > 0) {
-                tell();
+                printOnce();
             }
         }
     }
 
-    private synchronized void tell() {
-        if (told) {
+    private synchronized void printOnce() {
+        if (printed) {
             return;
         }
-        told = true;
-        swarms.forEach((name, prospect) -> {
-            List<ForecastResult> outlooks = found.get(name);
-            if (outlooks != null) {
-                report.add(name, prospect, ForecastResult.of(outlooks));
+        printed = true;
+        swarms.forEach((name, spec) -> {
+            List<ForecastResult> finished = results.get(name);
+            if (finished != null) {
+                report.add(name, spec, ForecastResult.of(finished));
             }
         });
         report.print(out);

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a swarm of agents with the settings of a real one, as the options of a command want it. */
+/** Builds the swarms of {@code --like} from a real agent's configuration and the command's options. */
 final class LikeReal {
-    /** The options that may have another value for each swarm. So may every setting of an agent, by its path. */
+    /** The options that can be swept. Protocol settings can be swept too, by path. */
     static final List<String> OPTIONS =
             List.of("agents", "zones", "fanout", "topology", "loss", "latency", "zone-latency");
 
     private static final Map<String, String> ALIASES = Map.of("fanout", "gossip.fanout", "topology", "swarm.topology");
 
     private static final int AGENTS_MAX = 1_000_000;
-    /** One datagram in a hundred takes so many times as long as the median. */
+    /** The ratio of the 99th percentile of latency to its median. */
     private static final int P99_TIMES = 4;
 
     private final SwarmOptions swarm;
@@ -35,15 +35,15 @@ final class LikeReal {
     private final Map<String, String> environment;
 
     /**
-     * Takes the options of a command, which win over everything else.
+     * Merges the inputs. Command-line options take precedence.
      *
-     * @param file with the configuration; null where there is a running agent
-     * @param seen what a running agent sees; null where there is none
-     * @param environment may have settings, too, as for an agent
+     * @param file the configuration file; null if a running agent is used
+     * @param seen the running agent's view; null if a file is used
+     * @param environment variables that may override settings, as they do for an agent
      */
     LikeReal(
             SwarmOptions swarm,
-            WhatIfOptions asked,
+            WhatIfOptions whatIf,
             @Nullable String file,
             @Nullable SeenSwarm seen,
             @Nullable Integer agents,
@@ -53,40 +53,40 @@ final class LikeReal {
         this.environment = environment;
         this.writesPerSecond = seen == null ? 0 : seen.writesPerSecond();
         if (seen != null) {
-            seen.options().forEach(this::give);
+            seen.options().forEach(this::putIfSet);
         }
-        give("agents", agents);
-        give("zones", asked.zones);
-        give("fanout", swarm.fanout);
-        give("topology", swarm.topology == null ? null : SwarmOptions.word(swarm.topology));
-        give("loss", swarm.loss);
-        give("latency", asked.latency);
-        give("zone-latency", asked.zoneLatency);
+        putIfSet("agents", agents);
+        putIfSet("zones", whatIf.zones);
+        putIfSet("fanout", swarm.fanout);
+        putIfSet("topology", swarm.topology == null ? null : SwarmOptions.word(swarm.topology));
+        putIfSet("loss", swarm.loss);
+        putIfSet("latency", whatIf.latency);
+        putIfSet("zone-latency", whatIf.zoneLatency);
     }
 
-    private void give(String option, @Nullable Object value) {
+    private void putIfSet(String option, @Nullable Object value) {
         if (value != null) {
             given.put(ALIASES.getOrDefault(option, option), value.toString());
         }
     }
 
-    /** Returns the setting that an option stands for, or the name itself. */
+    /** Returns the setting that an option is an alias for, or else the name itself. */
     static String setting(String name) {
         return ALIASES.getOrDefault(name, name);
     }
 
-    /** Returns whether an option or setting can have several values, because it has an effect in some swarm. */
+    /** Returns whether an option or setting can be swept, that is, whether it affects either topology. */
     static boolean isVariable(String name) {
         return OPTIONS.contains(name)
                 || (ConfigReader.settings().contains(name) && ProtocolSettings.contains(name, true));
     }
 
-    /** Returns the swarm, with these values in place of those of the command. */
+    /** Returns the swarm with the given values overriding the command's. */
     SwarmSpec prospect(Map<String, String> changed) {
-        Map<String, String> wanted = new LinkedHashMap<>(given);
-        changed.forEach((name, value) -> wanted.put(ALIASES.getOrDefault(name, name), value));
-        int agents = whole(wanted, "agents", 2, AGENTS_MAX);
-        Config config = config(wanted);
+        Map<String, String> values = new LinkedHashMap<>(given);
+        changed.forEach((name, value) -> values.put(ALIASES.getOrDefault(name, name), value));
+        int agents = integer(values, "agents", 2, AGENTS_MAX);
+        Config config = config(values);
         for (String name : changed.keySet()) {
             if (name.contains(".") && !ProtocolSettings.contains(name, config.hierarchical())) {
                 throw swarm.wrong("--sweep " + name + " has no effect with topology "
@@ -95,18 +95,18 @@ final class LikeReal {
         }
         return new SwarmSpec(
                 agents,
-                whole(wanted, "zones", 1, agents),
+                integer(values, "zones", 1, agents),
                 AgentSettings.of(config),
-                latency(wanted, "latency"),
-                latency(wanted, "zone-latency"),
-                share(wanted, "loss"),
+                latency(values, "latency"),
+                latency(values, "zone-latency"),
+                fraction(values, "loss"),
                 writesPerSecond);
     }
 
-    /** Reads the file as an agent does that is started here, with its variables. The options of the command win. */
-    private Config config(Map<String, String> wanted) {
+    /** Reads the configuration as an agent started in this environment would, then applies the command's options. */
+    private Config config(Map<String, String> values) {
         Map<String, Setting> options = new LinkedHashMap<>();
-        wanted.forEach((name, value) -> {
+        values.forEach((name, value) -> {
             if (name.contains(".")) {
                 options.put(name, new Setting("settings", value));
             }
@@ -115,44 +115,44 @@ final class LikeReal {
             return file == null
                     ? ConfigReader.read("the agent", "", options, Map.of())
                     : ConfigReader.read(Path.of(file), options, environment);
-        } catch (ConfigException mistake) {
-            throw swarm.wrong("--like: " + mistake.getMessage());
+        } catch (ConfigException e) {
+            throw swarm.wrong("--like: " + e.getMessage());
         }
     }
 
-    private int whole(Map<String, String> wanted, String option, int least, int most) {
-        String text = String.valueOf(wanted.get(option));
+    private int integer(Map<String, String> values, String option, int min, int max) {
+        String text = String.valueOf(values.get(option));
         try {
             int value = Integer.parseInt(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
-        } catch (NumberFormatException notWhole) {
-            throw swarm.wrong(option + " " + text + " is no whole number", notWhole);
+        } catch (NumberFormatException e) {
+            throw swarm.wrong(option + " " + text + " is not an integer", e);
         }
-        throw swarm.wrong(option + " " + text + " is not within " + least + " to " + most);
+        throw swarm.wrong(option + " " + text + " must be between " + min + " and " + max);
     }
 
-    private double share(Map<String, String> wanted, String option) {
-        String text = String.valueOf(wanted.get(option));
+    private double fraction(Map<String, String> values, String option) {
+        String text = String.valueOf(values.get(option));
         try {
             double value = Double.parseDouble(text);
             if (value >= 0 && value <= 1) {
                 return value;
             }
-        } catch (NumberFormatException noNumber) {
-            throw swarm.wrong(option + " " + text + " is no number", noNumber);
+        } catch (NumberFormatException e) {
+            throw swarm.wrong(option + " " + text + " is not a number", e);
         }
-        throw swarm.wrong(option + " " + text + " is not a share, 0 to 1");
+        throw swarm.wrong(option + " " + text + " must be between 0 and 1");
     }
 
-    private Latency latency(Map<String, String> wanted, String option) {
-        String text = String.valueOf(wanted.get(option));
+    private Latency latency(Map<String, String> values, String option) {
+        String text = String.valueOf(values.get(option));
         try {
             long median = ConfigDuration.parse(text).nanos();
             return new Latency.LogNormal(median, Math.multiplyExact(P99_TIMES, median));
-        } catch (IllegalArgumentException | ArithmeticException mistake) {
-            throw swarm.wrong(option + " " + text + " is no time such as 500us or 2ms", mistake);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw swarm.wrong(option + " " + text + " is not a duration such as 500us or 2ms", e);
         }
     }
 }

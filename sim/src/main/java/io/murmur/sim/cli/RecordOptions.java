@@ -24,26 +24,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that write down more of a run than its result. */
+/** The options that record a run in detail. */
 final class RecordOptions implements AutoCloseable {
     @Option(
             names = "--curve",
             paramLabel = "FILE",
-            description = "Writes as CSV how many agents held each update at which time.")
+            description = "Writes a CSV file with the number of agents that have each update over time.")
     @Nullable
     Path curve;
 
     @Option(
             names = "--agents-csv",
             paramLabel = "FILE",
-            description = "Writes a row for each agent as CSV: its traffic, when updates reached it, and its end.")
+            description = "Writes a CSV file with one row per agent: traffic, update delays and final state.")
     @Nullable
     Path agentsCsv;
 
     @Option(
             names = "--report",
             paramLabel = "FILE",
-            description = "Writes a page with pictures and tables of the runs. It opens without a network.")
+            description = "Writes a self-contained HTML report with charts and tables.")
     @Nullable
     Path report;
 
@@ -53,75 +53,75 @@ final class RecordOptions implements AutoCloseable {
             fallbackValue = "0",
             paramLabel = "PORT",
             description =
-                    "Shows each agent as a pixel while the run goes on, on a page of this machine. Without PORT, on"
-                            + " any free one.")
+                    "Serves a live view of the run on localhost, with one pixel per agent. Without PORT, uses"
+                            + " any free port.")
     @Nullable
     Integer live;
 
-    private final List<RunListener> scribes = new ArrayList<>();
-    private final Deque<RunStory> stories = new ArrayDeque<>();
+    private final List<RunListener> listeners = new ArrayList<>();
+    private final Deque<RunStory> recordings = new ArrayDeque<>();
     private @Nullable HtmlReport page;
     private @Nullable LivePage livePage;
 
-    /** Returns the options that are given with a file. */
+    /** Returns the output files by option name. */
     Map<String, Path> files() {
         Map<String, Path> files = new LinkedHashMap<>();
-        note(files, "--curve", curve);
-        note(files, "--agents-csv", agentsCsv);
-        note(files, "--report", report);
+        putIfSet(files, "--curve", curve);
+        putIfSet(files, "--agents-csv", agentsCsv);
+        putIfSet(files, "--report", report);
         return files;
     }
 
-    private static void note(Map<String, Path> files, String option, @Nullable Path file) {
+    private static void putIfSet(Map<String, Path> files, String option, @Nullable Path file) {
         if (file != null) {
             files.put(option, file);
         }
     }
 
-    /** Returns an option that is given, or null. */
+    /** Returns the name of one option that was given, or null if none was. */
     @Nullable
     String any() {
         return live != null ? "--live" : files().keySet().stream().findFirst().orElse(null);
     }
 
     /**
-     * Opens files and pages, before the first run.
+     * Opens the files and the live page before the first run.
      *
-     * @param err takes the address of the page
-     * @throws IOException if the port is not free
+     * @param err receives the page's URL
+     * @throws IOException if the port is in use
      */
-    void open(RunRequest asked, PrintWriter err) throws IOException {
+    void open(RunRequest request, PrintWriter err) throws IOException {
         if (live != null) {
             LivePage opened = new LivePage(live);
             livePage = opened;
-            scribes.add(opened.scribe());
-            err.println("Watch it on " + opened.address());
+            listeners.add(opened.scribe());
+            err.println("Live view: " + opened.address());
         }
         if (curve != null) {
-            scribes.add(new CurveFile(curve));
+            listeners.add(new CurveFile(curve));
         }
         if (agentsCsv != null) {
-            scribes.add(new AgentsFile(agentsCsv, asked.scenario().workload().writes()));
+            listeners.add(new AgentsFile(agentsCsv, request.scenario().workload().writes()));
         }
         if (report != null) {
-            page = new HtmlReport(asked);
-            scribes.add(new StoryScribe(asked.scenario(), stories::add));
+            page = new HtmlReport(request);
+            listeners.add(new StoryScribe(request.scenario(), recordings::add));
         }
     }
 
-    /** Returns what follows the next run. */
+    /** Returns the recorder for the next run. */
     Chronicler next(Scenario scenario) {
-        return scribes.isEmpty() ? Chronicler.NONE : new RunRecorder(scribes, scenario);
+        return listeners.isEmpty() ? Chronicler.NONE : new RunRecorder(listeners, scenario);
     }
 
-    /** Takes the result of the run that has just ended. */
+    /** Adds the result of the run that just finished. */
     void add(Result result) {
         if (page != null) {
-            page.add(result, stories.remove());
+            page.add(result, recordings.remove());
         }
     }
 
-    /** Writes the report of the runs that have ended. */
+    /** Writes the HTML report of the finished runs. */
     void write() throws IOException {
         if (page != null && report != null) {
             page.write(report);
@@ -130,7 +130,7 @@ final class RecordOptions implements AutoCloseable {
 
     @Override
     public void close() {
-        scribes.forEach(RunListener::close);
+        listeners.forEach(RunListener::close);
         if (livePage != null) {
             livePage.close();
         }

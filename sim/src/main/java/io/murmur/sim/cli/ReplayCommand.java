@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,21 +27,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs a simulation again and shows every operation of some agents in some rounds as a span. */
+/** Repeats a simulation and shows every operation of selected agents and rounds as a span. */
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
         description =
-                "Runs a simulation again, with the options it was run with, and shows what some agents did in some"
-                        + " rounds: every operation as a span, with its whole trace as far as these agents had part in"
-                        + " it.",
+                "Repeats a simulation with its original options and shows every operation of the selected agents"
++ " and rounds as a span, grouped by trace.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the same run, as far as its hash is known, and all spans shown",
-            "1:another run, or some spans were not shown",
-            "2:the command or scenario is wrong"
+            "0:the run hash matches, if one was given, and all spans were shown",
+            "1:the run hash differs, or spans were dropped",
+            "2:invalid command or scenario"
         })
 final class ReplayCommand implements Callable<Integer> {
     private static final int SPANS_MAX = 200_000;
@@ -56,31 +56,31 @@ final class ReplayCommand implements Callable<Integer> {
             required = true,
             split = ",",
             paramLabel = "A",
-            description = "Agents to look at: indices from 0, or ranges of them such as 20..29.")
+            description = "Agents to trace: indices from 0, or ranges such as 20..29.")
     String[] agents = {};
 
     @Option(
             names = "--rounds",
             required = true,
             paramLabel = "R..S",
-            description = "When to look: rounds from 1; 0 is before the first. A single one or a range.")
+            description = "Round or range of rounds to trace. Rounds count from 1; 0 is before the first.")
     String rounds = "";
 
     @Option(
             names = "--of",
             paramLabel = "FILE",
-            description = "The run to see again: what --json wrote. Its options, seed and hash hold unless given here.")
+            description = "A result written by --json. Supplies the options, seed and hash that are not given here.")
     @Nullable
     Path of;
 
-    @Option(names = "--hash", paramLabel = "H", description = "The hash that the run must have.")
+    @Option(names = "--hash", paramLabel = "H", description = "Expected run hash.")
     @Nullable
     String hash;
 
     @Option(
             names = "--swarm",
             paramLabel = "N",
-            description = "Agents of the whole swarm; 1,000,000 unless a scenario says otherwise.")
+            description = "Number of agents in the swarm. Default 1,000,000, or the scenario's.")
     @Nullable
     Integer size;
 
@@ -95,7 +95,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         swarm.check("--swarm", size);
         if (hash != null && !HASH.matcher(hash).matches()) {
-            throw swarm.wrong("--hash " + hash + " is not a run hash, 16 hexadecimal digits");
+            throw swarm.wrong("--hash " + hash + " must be 16 hexadecimal digits");
         }
         Scenario chosen = swarm.scenario(size);
         Options options = swarm.options(swarm.seed(chosen));
@@ -108,11 +108,11 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    /** Refuses options before the word {@code replay}. They would be options of a run, and have no effect here. */
+    /** Rejects options before {@code replay}: they would be parsed by the parent command and ignored. */
     private void checkOrder() {
         CommandSpec run = spec().parent();
         if (run != null && !run.commandLine().getParseResult().matchedOptions().isEmpty()) {
-            throw swarm.wrong("all options go behind the word replay");
+            throw swarm.wrong("options must follow `replay`");
         }
     }
 
@@ -122,34 +122,31 @@ final class ReplayCommand implements Callable<Integer> {
         }
         new TracingTable(out()).print(result.tracing(), result.swarmSeconds());
         if (result.tracing().spansDropped() > 0) {
-            String fewer = swarm.otlp == null ? "look at fewer agents or rounds" : "the receiver did not take them";
-            out().printf("%,d spans are not shown: %s%n", result.tracing().spansDropped(), fewer);
+            String hint = swarm.otlp == null ? "select fewer agents or rounds" : "the receiver rejected them";
+            out().printf("%,d spans are not shown: %s%n", result.tracing().spansDropped(), hint);
         }
-        String now = HexFormat.of().toHexDigits(result.runHash());
-        boolean same = hash == null || hash.equals(now);
+        String actual = HexFormat.of().toHexDigits(result.runHash());
+        boolean same = hash == null || hash.equals(actual);
         if (hash == null) {
-            out().println("Run hash " + now + "; nothing was given to compare it with.");
+            out().println("Run hash " + actual + "; no expected hash was given.");
         } else if (same) {
-            out().println("The same run: hash " + now + ".");
+            out().println("Run hash matches: " + actual + ".");
         } else {
-            out().println("ANOTHER RUN: hash " + now + ", not " + hash + ".");
+            out().println("RUN HASH MISMATCH: got " + actual + ", expected " + hash + ".");
         }
         out().flush();
         return same && result.tracing().spansDropped() == 0 ? 0 : 1;
     }
 
     private CommandSpec spec() {
-        if (spec == null) {
-            throw new IllegalStateException("not called by picocli");
-        }
-        return spec;
+        return Objects.requireNonNull(spec, "not called by picocli");
     }
 
     private PrintWriter out() {
         return spec().commandLine().getOut();
     }
 
-    /** Takes the options that are not given from a result. */
+    /** Fills in missing options from a JSON result. */
     private void adopt(Path file) {
         try {
             JsonResults.Origin origin = JsonResults.origin(file, swarm.seed);
@@ -158,7 +155,7 @@ final class ReplayCommand implements Callable<Integer> {
             size = size == null ? origin.agents() : size;
             hash = hash == null ? origin.runHash() : hash;
         } catch (IOException | IllegalArgumentException unusable) {
-            throw swarm.wrong("--of " + file + " is no result of a run: " + unusable.getMessage());
+            throw swarm.wrong("--of " + file + " is not a simulation result: " + unusable.getMessage());
         }
     }
 
@@ -167,7 +164,7 @@ final class ReplayCommand implements Callable<Integer> {
         for (String each : agents) {
             int[] range = range("--agents", each);
             if (range[1] >= chosen.places()) {
-                throw swarm.wrong("--agents " + each + ": there are " + chosen.places() + ", counted from 0");
+                throw swarm.wrong("--agents " + each + ": indices must be between 0 and " + (chosen.places() - 1));
             }
             chosenAgents.set(range[0], range[1] + 1);
         }
@@ -184,7 +181,7 @@ final class ReplayCommand implements Callable<Integer> {
         int first = Integer.parseInt(matcher.group(1));
         int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
         if (last < first) {
-            throw swarm.wrong(option + " " + text + " ends before it begins");
+            throw swarm.wrong(option + " " + text + " ends before it starts");
         }
         return new int[] {first, last};
     }

@@ -16,55 +16,54 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the results of the runs and prints them once: after the last run, or when the user interrupts. */
+/** Collects results and prints them once: after the last run, or on an interrupt. */
 final class ResultPrinter {
     private final PrintWriter out;
-    private final RunRequest asked;
+    private final RunRequest request;
     private final @Nullable Path json;
     private final RecordOptions records;
     private final List<Result> results = new ArrayList<>();
-    private boolean told;
+    private boolean printed;
 
     /**
-     * Makes a report without results.
+     * Creates a printer without results.
      *
-     * @param asked for the results
-     * @param json where to write the results, too; null for nowhere
-     * @param records takes the results for its report
+     * @param json the file for the JSON results, or null
+     * @param records receives the results for the HTML report
      */
-    ResultPrinter(PrintWriter out, RunRequest asked, @Nullable Path json, RecordOptions records) {
+    ResultPrinter(PrintWriter out, RunRequest request, @Nullable Path json, RecordOptions records) {
         this.out = out;
-        this.asked = asked;
+        this.request = request;
         this.json = json;
         this.records = records;
     }
 
-    /** Returns why one of several files cannot be written. Each belongs to the option that names it. */
+    /** Returns an error if one of the files, keyed by option, is not writable or is given twice. */
     static Optional<String> check(Map<String, Path> files) {
         Map<Path, String> options = new HashMap<>();
         for (Map.Entry<String, Path> file : files.entrySet()) {
             String obstacle = obstacle(file.getValue());
             String other = options.put(file.getValue().toAbsolutePath().normalize(), file.getKey());
             if (obstacle != null || other != null) {
-                String why = obstacle == null ? "is also the file of " + other : obstacle;
+                String why = obstacle == null ? "is also used by " + other : obstacle;
                 return Optional.of(file.getKey() + " " + file.getValue() + " " + why);
             }
         }
         return Optional.empty();
     }
 
-    /** Returns why a file cannot be written, or null if it can. A run may take hours, so this is asked before it. */
+    /** Returns why a file is not writable, or null if it is. Checked up front because a run may take hours. */
     static @Nullable String obstacle(Path file) {
-        Path folder = file.toAbsolutePath().getParent();
+        Path directory = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
-            return "is a folder";
+            return "is a directory";
         }
         if (Files.exists(file)) {
-            return Files.isWritable(file) ? null : "may not be written";
+            return Files.isWritable(file) ? null : "is not writable";
         }
-        return folder != null && Files.isDirectory(folder)
-                ? Files.isWritable(folder) ? null : "cannot be made: its folder may not be written"
-                : "cannot be made: there is no such folder";
+        return directory != null && Files.isDirectory(directory)
+                ? Files.isWritable(directory) ? null : "cannot be created: its directory is not writable"
+                : "cannot be created: no such directory";
     }
 
     synchronized void add(Result result) {
@@ -74,8 +73,8 @@ final class ResultPrinter {
 
     /** Prints and writes the results. Returns whether all runs passed. */
     synchronized boolean tell() {
-        if (!told && !results.isEmpty()) {
-            told = true;
+        if (!printed && !results.isEmpty()) {
+            printed = true;
             print();
         }
         return results.stream().allMatch(Result::passed);
@@ -86,10 +85,10 @@ final class ResultPrinter {
         return results.stream().filter(result -> !result.passed()).findFirst().orElse(null);
     }
 
-    /** Prints and writes the results of the finished runs, unless the report is out. */
+    /** Prints and writes the results of the finished runs, unless that has already happened. */
     synchronized void interrupted() {
-        if (!told) {
-            out.printf("%nInterrupted after %d of %d runs.%n", results.size(), asked.runs());
+        if (!printed) {
+            out.printf("%nInterrupted after %d of %d runs.%n", results.size(), request.runs());
             out.flush();
             tell();
         }
@@ -97,18 +96,18 @@ final class ResultPrinter {
 
     private void print() {
         ResultTable table = new ResultTable(out);
-        if (asked.runs() == 1) {
+        if (request.runs() == 1) {
             table.print(results.getFirst());
         } else {
             table.print(results);
         }
         Result worst = failed();
-        if (worst != null || (asked.runs() == 1 && asked.given().containsKey("chaos"))) {
-            replay(worst == null ? results.getFirst() : worst);
+        if (worst != null || (request.runs() == 1 && request.given().containsKey("chaos"))) {
+            printReplayCommand(worst == null ? results.getFirst() : worst);
         }
         try {
             if (json != null) {
-                JsonResults.write(results, asked, json);
+                JsonResults.write(results, request, json);
             }
             records.write();
         } catch (IOException e) {
@@ -117,8 +116,8 @@ final class ResultPrinter {
     }
 
     /** Prints the command that repeats a run. */
-    private void replay(Result run) {
-        out.println("Replay it with:  " + asked.command(run.options().seed()));
+    private void printReplayCommand(Result run) {
+        out.println("Replay it with:  " + request.command(run.options().seed()));
         out.flush();
     }
 }

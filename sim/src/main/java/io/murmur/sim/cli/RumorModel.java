@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the abstract model, in which an agent is one bit. It takes agents, fanout and loss from a scenario. */
+/** Runs the abstract model, in which an agent is one bit, with a scenario's size, fanout and loss. */
 final class RumorModel {
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -33,7 +33,7 @@ final class RumorModel {
         this.contacts = scenario.fanout() == 0 ? SwarmOptions.FANOUT_USUAL : scenario.fanout();
     }
 
-    /** Returns what a scenario asks for and the model does not have, or null. */
+    /** Returns a feature of the scenario that the model does not support, or null. */
     static @Nullable String unsupported(Scenario scenario) {
         Expectations expected = scenario.expectations();
         if (scenario.topology() != Topology.FLAT) {
@@ -66,10 +66,10 @@ final class RumorModel {
                 0,
                 0,
                 false);
-        return expected.equals(known) ? null : "other expectations than convergedWithinRounds";
+        return expected.equals(known) ? null : "expectations other than convergedWithinRounds";
     }
 
-    /** Runs the model with as many seeds. Returns whether every run was as expected. */
+    /** Runs the model with {@code runs} consecutive seeds. Returns whether every run met the expectations. */
     boolean run(int runs, PrintWriter out, @Nullable Path json) throws IOException {
         long[] rounds = new long[runs];
         long start = System.nanoTime();
@@ -96,10 +96,10 @@ final class RumorModel {
     private void print(PrintWriter out, Distribution rounds, double millis) {
         out.printf(
                 Locale.ROOT,
-                "rumor model: %,d agents, %d contacts a round, loss %s, %s%n"
-                        + "  rounds until all hold it: mean %.2f, 99th percentile %d, worst %d"
-                        + " (theory says %.1f without loss)%n"
-                        + "  %.0f ms a run%n",
+                "rumor model: %,d agents, fanout %d, loss %s, %s%n"
+                        + "  rounds to reach all agents: mean %.2f, 99th percentile %d, worst %d"
+                        + " (theory: %.1f without loss)%n"
+                        + "  %.0f ms per run%n",
                 scenario.agents(),
                 contacts,
                 Percent.of(scenario.network().loss()),

@@ -10,9 +10,8 @@ import io.murmur.sim.sweep.SweepPoint;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Plays a scenario. The figures are those of its result. */
+/** Runs a scenario as one point of a sweep. */
 record ScenarioExperiment(Scenario scenario, Options.End end) implements Experiment {
-    /** The share of the runs in which every invariant and expectation held. */
     private static final long AGENT_BYTES = 4 << 10;
 
     private static final long BASE_BYTES = 64 << 20;

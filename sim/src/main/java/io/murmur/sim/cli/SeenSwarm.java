@@ -12,35 +12,35 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a running agent sees of its swarm.
+ * A running agent's view of its swarm.
  *
- * @param options that describe the swarm, as those of a command: its size, zones, loss and latencies, and the agent's settings
- * @param writesPerSecond of the whole swarm
- * @param exchanges that the latencies and the loss rest on
+ * @param options the swarm's size, zones, loss and latencies and the agent's settings, as command-line values
+ * @param writesPerSecond the write rate of the entire swarm
+ * @param exchanges the sample size behind the latencies and the loss
  */
 record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchanges) {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int FORBIDDEN = 401;
-    private static final int GOOD = 200;
+    private static final int UNAUTHORIZED = 401;
+    private static final int OK = 200;
     private static final int NANOS_PER_MILLI = 1_000_000;
 
-    /** Returns whether a text names a running agent, and not a file. */
+    /** Returns whether the source is an agent's URL rather than a file. */
     static boolean isNamed(String source) {
         return source.startsWith("http://") || source.startsWith("https://");
     }
 
     /**
-     * Asks an agent.
+     * Fetches the view from an agent.
      *
-     * @param api the address of its API
-     * @param token that it asks for; empty if there is none
-     * @throws IOException if there is no good answer
+     * @param api the base URL of its API
+     * @param token the bearer token, or empty for none
+     * @throws IOException if a request fails
      */
     static SeenSwarm ask(String api, String token) throws IOException {
         String base = api.endsWith("/") ? api.substring(0, api.length() - 1) : api;
         try (HttpClient client =
-                HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+                HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             JsonNode network = get(client, base + "/v1/network", token);
             JsonNode count = get(client, base + "/v1/count", token);
             return of(network, count.path("live").asInt(network.path("members").asInt()));
@@ -48,24 +48,24 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
     }
 
     private static JsonNode get(HttpClient client, String url, String token) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT);
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
         try {
-            HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            if (answer.statusCode() != GOOD) {
-                String help = answer.statusCode() == FORBIDDEN ? "; its token belongs into MURMUR_TOKEN" : "";
-                throw new IOException(url + " answers " + answer.statusCode() + help);
+            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            if (response.statusCode() != OK) {
+                String help = response.statusCode() == UNAUTHORIZED ? "; set MURMUR_TOKEN to the agent's token" : "";
+                throw new IOException(url + " returned HTTP " + response.statusCode() + help);
             }
-            return MAPPER.readTree(answer.body());
+            return MAPPER.readTree(response.body());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupted);
         }
     }
 
-    /** Reads the answer of an agent in a swarm of that size. */
+    /** Parses a {@code /v1/network} response for a swarm of the given size. */
     static SeenSwarm of(JsonNode network, int agents) {
         Map<String, String> options = new LinkedHashMap<>();
         options.put("agents", Integer.toString(agents));
@@ -93,7 +93,7 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
                 network.path("exchanges").asInt());
     }
 
-    /** A mean of round trips, in which zones with more of them count more. */
+    /** The mean of the zones' round-trip times, weighted by sample count. */
     private static final class Mean {
         private double sum;
         private long weight;
@@ -103,7 +103,7 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
             weight += roundTrips;
         }
 
-        /** Returns half of a round trip, as an option has it. */
+        /** Returns half the round-trip time, formatted as an option value. */
         private String oneWay() {
             return Math.max(10, Math.round(sum / weight / 2 * NANOS_PER_MILLI)) + "ns";
         }

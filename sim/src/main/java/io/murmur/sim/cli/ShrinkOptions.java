@@ -20,37 +20,36 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that make a failing scenario small. */
+/** The options that minimise a failing scenario. */
 final class ShrinkOptions {
-    private static final int SECONDS_USUAL = 60;
+    private static final int SECONDS_DEFAULT = 60;
     private static final int SECONDS_MAX = 86_400;
 
     @Option(
             names = "--shrink",
             paramLabel = "FILE",
-            description = "If a run fails, makes its scenario as small as it can while it fails in the same way, and"
-                    + " writes it to this file.")
+            description = "If a run fails, writes the smallest scenario found that fails in the same way to FILE.")
     @Nullable
     Path file;
 
-    @Option(names = "--shrink-seconds", paramLabel = "N", description = "How long --shrink may take. Default 60.")
+    @Option(names = "--shrink-seconds", paramLabel = "N", description = "Time limit for --shrink. Default 60.")
     @Nullable
     Integer seconds;
 
-    /** Returns what is wrong with the options, or null. */
+    /** Returns a usage error, or null if the options are valid. */
     @Nullable
     String mistake() {
         if (file == null) {
             return seconds == null ? null : "--shrink-seconds needs --shrink";
         }
         if (seconds != null && (seconds < 1 || seconds > SECONDS_MAX)) {
-            return "--shrink-seconds " + seconds + " is not within 1 to " + SECONDS_MAX;
+            return "--shrink-seconds " + seconds + " must be between 1 and " + SECONDS_MAX;
         }
         String obstacle = ResultPrinter.obstacle(file);
         return obstacle == null ? null : "--shrink " + file + " " + obstacle;
     }
 
-    /** Shrinks the scenario of a failed run. The file always holds the smallest one so far, with its command. */
+    /** Shrinks the scenario of a failed run. The file always contains the smallest one so far and its command. */
     void shrink(Scenario failed, Result result, PrintWriter out) {
         if (file == null) {
             return;
@@ -59,13 +58,13 @@ final class ShrinkOptions {
         String invariant = result.violations().getFirst().invariant();
         String command = ReplayLine.sim() + " --scenario " + ReplayLine.quoted(String.valueOf(file))
                 + (options.end() == Options.End.HELD ? " --until held" : "");
-        String words =
-                "# The smallest scenario found that breaks \"%s\". Run it with: %s%n".formatted(invariant, command);
+        String header =
+                "# The smallest scenario found that violates \"%s\". Run it with: %s%n".formatted(invariant, command);
         Scenario seeded = failed.withSeed(options.seed());
-        write(file, words, seeded);
-        long limit = seconds == null ? SECONDS_USUAL : seconds;
+        write(file, header, seeded);
+        long limit = seconds == null ? SECONDS_DEFAULT : seconds;
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(limit);
-        out.printf("%nMaking the scenario smaller, for %d s at most.%n", limit);
+        out.printf("%nShrinking the scenario for up to %d s.%n", limit);
         out.flush();
         AtomicInteger runs = new AtomicInteger();
         Path target = file;
@@ -73,9 +72,9 @@ final class ShrinkOptions {
                 seeded,
                 scenario -> {
                     runs.incrementAndGet();
-                    boolean fails = breaks(invariant, scenario, options);
+                    boolean fails = violates(invariant, scenario, options);
                     if (fails) {
-                        write(target, words, scenario);
+                        write(target, header, scenario);
                     }
                     return fails;
                 },
@@ -85,15 +84,15 @@ final class ShrinkOptions {
         out.flush();
     }
 
-    private static boolean breaks(String invariant, Scenario scenario, Options options) {
+    private static boolean violates(String invariant, Scenario scenario, Options options) {
         return Simulation.play(scenario, options, Progress.UNSEEN).violations().stream()
                 .map(Violation::invariant)
                 .anyMatch(invariant::equals);
     }
 
-    private static void write(Path file, String words, Scenario scenario) {
+    private static void write(Path file, String header, Scenario scenario) {
         try {
-            Files.writeString(file, words + ScenarioWriter.text(scenario));
+            Files.writeString(file, header + ScenarioWriter.text(scenario));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
         }
@@ -102,7 +101,7 @@ final class ShrinkOptions {
     private static void print(Scenario failed, Scenario small, int runs, PrintWriter out) {
         out.printf(
                 Locale.ROOT,
-                "It still fails when it is smaller. Agents: %,d, were %,d. Faults: %,d, were %,d. Rounds: %,d, were %,d."
+                "Smallest failing scenario: agents %,d (was %,d), faults %,d (was %,d), rounds %,d (was %,d)."
                         + " Found in %,d runs.%n",
                 small.agents(),
                 failed.agents(),

@@ -28,7 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Simulates a swarm with the very code that runs in production. */
+/** The {@code murmur sim} command, which simulates a swarm with the production protocol code. */
 @Command(
         name = "murmur sim",
         mixinStandardHelpOptions = true,
@@ -36,13 +36,13 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         subcommands = {ReplayCommand.class, DecideCommand.class},
         description =
-                "Simulates a swarm of agents, up to millions, in one process: the same protocol code that an agent"
-                        + " runs, on a virtual network and in virtual time. One seed, one run, on any number of threads.",
+                "Simulates up to millions of agents in one process, running the agent's protocol code on a virtual"
++ " network in virtual time. A seed gives the same run on any number of threads.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every invariant and expectation held",
-            "1:one did not",
-            "2:the command or scenario is wrong",
+            "1:an invariant or expectation was violated",
+            "2:invalid command or scenario",
             "4:standard output cannot be written"
         })
 public final class SimCommand implements Callable<Integer> {
@@ -58,7 +58,8 @@ public final class SimCommand implements Callable<Integer> {
             names = "--agents",
             paramLabel = "N",
             description =
-                    "Agents, in the end where a share joins each round; 1,000,000 unless a scenario says otherwise.")
+                    "Number of agents; the final number if a fraction joins each round. Default 1,000,000, or the"
++ " scenario's.")
     @Nullable
     Integer agents;
 
@@ -72,23 +73,23 @@ public final class SimCommand implements Callable<Integer> {
             names = "--runs",
             paramLabel = "R",
             defaultValue = "1",
-            description = "Runs, with seeds from S on. Default 1.")
+            description = "Number of runs, with consecutive seeds starting at S. Default 1.")
     int runs;
 
     @Option(
             names = "--model",
             paramLabel = "MODEL",
             defaultValue = "protocol",
-            description = "protocol (default): the agents themselves; rumor: an abstract model of one bit per agent.")
+            description = "protocol (default): the real protocol; rumor: an abstract model with one bit per agent.")
     Model model = Model.PROTOCOL;
 
     @Mixin
     ShrinkOptions shrink = new ShrinkOptions();
 
-    @Option(names = "--print-scenario", description = "Prints a scenario with every key explained, and ends.")
+    @Option(names = "--print-scenario", description = "Prints a scenario that documents every key, and exits.")
     boolean printScenario;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Writes the result as JSON, too.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also writes the result as JSON.")
     @Nullable
     Path json;
 
@@ -101,8 +102,8 @@ public final class SimCommand implements Callable<Integer> {
     @Option(
             names = "--tracing",
             paramLabel = "MODE",
-            description = "off (default); counted: every operation in the metrics; sampled (default with --otlp): a"
-                    + " share of them spans, too; all: each a span, and a bounded sample exported.")
+            description = "off (default); counted: metrics only; sampled (default with --otlp): metrics, and spans for a"
++ " fraction of the traces; all: a span for every operation, with a bounded sample exported.")
     @Nullable
     TracingMode tracing;
 
@@ -110,10 +111,10 @@ public final class SimCommand implements Callable<Integer> {
             names = "--spans",
             paramLabel = "SHARE",
             defaultValue = "0.001",
-            description = "Share of the traces that become spans, with --tracing sampled. Default 0.001.")
+            description = "Fraction of traces to sample with --tracing sampled. Default 0.001.")
     double spans;
 
-    /** What is simulated. */
+    /** The level of detail of the simulation. */
     enum Model {
         PROTOCOL,
         RUMOR
@@ -128,18 +129,18 @@ public final class SimCommand implements Callable<Integer> {
         if (whatIf.isAsked()) {
             return new WhatIf(swarm, whatIf, agents, runs, json).answer(out(), err()) ? 0 : 1;
         }
-        Scenario begun = snapshots.scenario(swarm, err());
-        Scenario chosen = begun == null ? swarm.scenario(agents) : begun;
+        Scenario restored = snapshots.scenario(swarm, err());
+        Scenario chosen = restored == null ? swarm.scenario(agents) : restored;
         if (chosen.latencyIsUnused()) {
-            err().println("murmur sim: network.latency has no effect with timing lockstep; --timing network uses it");
+            err().println("murmur sim: network.latency has no effect with timing lockstep; use --timing network");
         }
         return (model == Model.RUMOR ? rumor(chosen) : protocol(chosen)) ? 0 : 1;
     }
 
-    /** Prints the keys of scenarios. With other options, it would look as if they were in what is printed. */
+    /** Prints the annotated scenario. Other options are rejected because the output would not reflect them. */
     private int print() {
         if (spec().commandLine().getParseResult().matchedOptions().size() > 1) {
-            throw swarm.wrong("--print-scenario takes no other option");
+            throw swarm.wrong("--print-scenario cannot be combined with other options");
         }
         out().print(PrintedScenario.text());
         out().flush();
@@ -148,18 +149,18 @@ public final class SimCommand implements Callable<Integer> {
 
     private void check() {
         if (runs < 1 || runs > 1_000_000) {
-            throw swarm.wrong("--runs " + runs + " is not within 1 to 1000000");
+            throw swarm.wrong("--runs " + runs + " must be between 1 and 1000000");
         }
         swarm.check("--agents", agents);
         if (!(spans >= 0 && spans <= 1)) {
-            throw swarm.wrong("--spans " + spans + " is not a share, 0 to 1");
+            throw swarm.wrong("--spans " + spans + " must be between 0 and 1");
         }
         if (tracing == TracingMode.OFF && swarm.otlp != null) {
-            throw swarm.wrong("--tracing off tells nothing, and --otlp names a receiver");
+            throw swarm.wrong("--tracing off cannot be combined with --otlp");
         }
-        String mistake = shrink.mistake();
-        if (mistake != null) {
-            throw swarm.wrong(mistake);
+        String error = shrink.mistake();
+        if (error != null) {
+            throw swarm.wrong(error);
         }
         whatIf.check(spec().commandLine());
         snapshots.check(spec().commandLine(), runs);
@@ -171,7 +172,7 @@ public final class SimCommand implements Callable<Integer> {
             files.put("--json", json);
         }
         if (records.live != null && (records.live < 0 || records.live > PORT_MAX)) {
-            throw swarm.wrong("--live " + records.live + " is not within 0 to " + PORT_MAX);
+            throw swarm.wrong("--live " + records.live + " must be between 0 and " + PORT_MAX);
         }
         ResultPrinter.check(files).ifPresent(obstacle -> {
             throw swarm.wrong(obstacle);
@@ -195,19 +196,19 @@ public final class SimCommand implements Callable<Integer> {
         if (snapshots.from != null) {
             given.put("from", snapshots.from.toString());
         }
-        RunRequest asked = new RunRequest(chosen, swarm.scenarioText(), given, runs);
-        ResultPrinter report = new ResultPrinter(out(), asked, json, records);
+        RunRequest request = new RunRequest(chosen, swarm.scenarioText(), given, runs);
+        ResultPrinter report = new ResultPrinter(out(), request, json, records);
         Thread interrupted = new Thread(report::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
         try (RecordOptions recorded = records) {
-            open(recorded, asked);
+            open(recorded, request);
             for (int run = 0; run < runs; run++) {
                 report.add(play(chosen, swarm.options(swarm.seed(chosen) + run)));
             }
             boolean passed = report.tell();
             Result failed = report.failed();
             if (failed == null && shrink.file != null) {
-                out().println("Nothing failed, so --shrink wrote nothing.");
+                out().println("No run failed, so --shrink wrote no file.");
                 out().flush();
             } else if (failed != null) {
                 shrink.shrink(swarm.drawn(chosen, failed.options().seed()), failed, out());
@@ -218,47 +219,47 @@ public final class SimCommand implements Callable<Integer> {
         }
     }
 
-    private void open(RecordOptions recorded, RunRequest asked) {
+    private void open(RecordOptions recorded, RunRequest request) {
         try {
-            recorded.open(asked, err());
-        } catch (IOException taken) {
-            throw swarm.wrong("--live " + recorded.live + ": " + taken.getMessage());
+            recorded.open(request, err());
+        } catch (IOException e) {
+            throw swarm.wrong("--live " + recorded.live + ": " + e.getMessage());
         }
     }
 
-    /** Forgets what was to be done at an interrupt. */
+    /** Removes a shutdown hook, unless the JVM is already shutting down. */
     static void unhook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException ending) {
-            LOG.log(Level.DEBUG, "interrupted at its end", ending);
+            LOG.log(Level.DEBUG, "the JVM is already shutting down", ending);
         }
     }
 
     private Result play(Scenario chosen, Options options) {
         SavedRun saved = snapshots.saved();
         if (saved != null) {
-            Options going = SnapshotOptions.options(saved, options);
-            return swarm.shown(seen -> Simulation.resume(saved, snapshots.next(), going, seen, snapshots.keeper()));
+            Options resumed = SnapshotOptions.options(saved, options);
+            return swarm.shown(progress -> Simulation.resume(saved, snapshots.next(), resumed, progress, snapshots.keeper()));
         }
-        Choice choice = choice();
-        Chronicler chronicler = records.next(swarm.drawn(chosen, options.seed()));
-        if (choice == null) {
+        Choice selection = spanSelection();
+        Chronicler recorder = records.next(swarm.drawn(chosen, options.seed()));
+        if (selection == null) {
             return swarm.play(
                     chosen,
                     options,
                     Witness.silent((first, count) -> EventSink.none()),
-                    chronicler,
+                    recorder,
                     snapshots.keeper());
         }
-        try (SwarmSignals signals = new SwarmSignals(swarm.subject(chosen, options), choice, swarm.receiver(), null)) {
-            return swarm.play(chosen, options, signals, chronicler, snapshots.keeper());
+        try (SwarmSignals signals = new SwarmSignals(swarm.subject(chosen, options), selection, swarm.receiver(), null)) {
+            return swarm.play(chosen, options, signals, recorder, snapshots.keeper());
         }
     }
 
-    private @Nullable Choice choice() {
-        TracingMode usual = swarm.otlp == null ? TracingMode.OFF : TracingMode.SAMPLED;
-        return switch (tracing == null ? usual : tracing) {
+    private @Nullable Choice spanSelection() {
+        TracingMode byDefault = swarm.otlp == null ? TracingMode.OFF : TracingMode.SAMPLED;
+        return switch (tracing == null ? byDefault : tracing) {
             case OFF -> null;
             case COUNTED -> Choice.counted();
             case SAMPLED -> Choice.sampled(spans);
@@ -266,7 +267,7 @@ public final class SimCommand implements Callable<Integer> {
         };
     }
 
-    /** Returns what was asked for and the abstract model does not have, or null. */
+    /** Returns a requested feature that the abstract model does not support, or null. */
     private @Nullable String unsupported(Scenario chosen) {
         if (tracing != null || swarm.otlp != null) {
             return "tracing";

@@ -19,12 +19,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The options that save a simulated swarm, and go on from it. */
+/** The options that save a simulated swarm and resume from it. */
 final class SnapshotOptions {
     private static final String VERSION = Build.VERSION + " (build " + RunningCode.MARK + ")";
 
-    /** What may be said anew of a saved swarm. */
-    private static final Set<String> TAKEN = Set.of(
+    /** The options that can be combined with {@code --from}. */
+    private static final Set<String> ALLOWED_WITH_FROM = Set.of(
             "--from",
             "--save",
             "--save-at",
@@ -44,7 +44,7 @@ final class SnapshotOptions {
     @Option(
             names = "--save-at",
             paramLabel = "ROUND",
-            description = "With --save: saves it before this round instead. The run goes on.")
+            description = "With --save: saves the swarm before this round instead, and continues the run.")
     @Nullable
     Long saveAt;
 
@@ -52,29 +52,29 @@ final class SnapshotOptions {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "Goes on from a saved swarm: with the rest of its run, or with another --scenario, --fanout or"
-                            + " --loss. Its agents, topology and timing stay.")
+                    "Resumes a saved swarm, with the rest of its run or with a new --scenario, --fanout or"
++ " --loss. Its agents, topology and timing cannot be changed.")
     @Nullable
     Path from;
 
     private @Nullable SavedRun saved;
     private @Nullable Scenario next;
 
-    /** Refuses options that would have no effect, and opens the saved swarm. */
+    /** Rejects options that would have no effect, and opens the saved swarm. */
     void check(CommandLine command, int runs) {
         if (saveAt != null && (save == null || saveAt < 0)) {
             throw new ParameterException(
                     command, save == null ? "--save-at needs --save" : "--save-at " + saveAt + " is negative");
         }
         if (save != null && runs > 1) {
-            throw new ParameterException(command, "--save keeps one run, not " + runs);
+            throw new ParameterException(command, "--save supports one run, not " + runs);
         }
         if (from == null) {
             return;
         }
         for (OptionSpec option : command.getParseResult().matchedOptions()) {
-            if (!TAKEN.contains(option.longestName())) {
-                throw new ParameterException(command, option.longestName() + " does not go with --from");
+            if (!ALLOWED_WITH_FROM.contains(option.longestName())) {
+                throw new ParameterException(command, option.longestName() + " cannot be combined with --from");
             }
         }
         try {
@@ -84,19 +84,19 @@ final class SnapshotOptions {
         }
     }
 
-    /** Returns what happens in the saved swarm, or null if none is given. */
+    /** Returns the scenario to run in the saved swarm, or null without {@code --from}. */
     @Nullable
     Scenario scenario(SwarmOptions swarm, PrintWriter err) {
-        SavedRun begun = saved;
-        if (begun == null) {
+        SavedRun run = saved;
+        if (run == null) {
             return null;
         }
-        Scenario old = begun.head().scenario();
-        if (swarm.seed != null && swarm.seed != begun.head().seed()) {
-            throw swarm.wrong("--seed " + swarm.seed + ": the saved swarm has the seed "
-                    + begun.head().seed());
+        Scenario old = run.head().scenario();
+        if (swarm.seed != null && swarm.seed != run.head().seed()) {
+            throw swarm.wrong("--seed " + swarm.seed + ": the saved swarm has seed "
+                    + run.head().seed());
         }
-        if (!begun.head().over() && swarm.scenario == null && swarm.fanout == null && swarm.loss == null) {
+        if (!run.head().over() && swarm.scenario == null && swarm.fanout == null && swarm.loss == null) {
             return old;
         }
         try {
@@ -109,7 +109,7 @@ final class SnapshotOptions {
                     : ScenarioReader.read(swarm.scenario);
             other = swarm.fanout == null ? other : other.withFanout(swarm.fanout);
             other = swarm.loss == null ? other : other.withLoss(swarm.loss);
-            Scenario chosen = begun.next(other);
+            Scenario chosen = run.next(other);
             if (swarm.scenario != null
                     && (other.agents() != old.agents()
                             || other.topology() != old.topology()
@@ -126,21 +126,21 @@ final class SnapshotOptions {
         }
     }
 
-    /** Returns the run to go on from, or null. */
+    /** Returns the run to resume, or null. */
     @Nullable
     SavedRun saved() {
         return saved;
     }
 
-    /** Returns the scenario that begins in the saved swarm, or null if its own goes on. */
+    /** Returns the new scenario to start in the saved swarm, or null if the saved one continues. */
     @Nullable
     Scenario next() {
         return next;
     }
 
-    /** Returns how the saved run goes on. */
-    static Options options(SavedRun run, Options asked) {
-        return new Options(run.head().seed(), asked.threads(), run.head().shardSize(), asked.end());
+    /** Returns the options for resuming: the saved seed and shard size, with the requested threads and end. */
+    static Options options(SavedRun run, Options requested) {
+        return new Options(run.head().seed(), requested.threads(), run.head().shardSize(), requested.end());
     }
 
     Checkpointer keeper() {

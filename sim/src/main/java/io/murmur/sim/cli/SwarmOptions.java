@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,9 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that a run and its replay share: all but the number of agents. */
+/** The options that {@code sim} and {@code sim replay} share: all except the number of agents. */
 final class SwarmOptions {
-    /** The number of agents, unless an option or a scenario names another one. */
     static final int AGENTS_USUAL = 1_000_000;
 
     static final int FANOUT_USUAL = 3;
@@ -44,57 +44,58 @@ final class SwarmOptions {
     @Nullable
     CommandSpec spec;
 
-    @Option(names = "--fanout", paramLabel = "K", description = "Contacts per round; 0 lets agents tune it. Default 3.")
+    @Option(names = "--fanout", paramLabel = "K", description = "Peers per round; 0 lets agents tune it. Default 3.")
     @Nullable
     Integer fanout;
 
     @Option(
             names = "--topology",
             paramLabel = "KIND",
-            description = "flat (default): all know all; hierarchical: a tree of groups of about 100.")
+            description = "flat (default): every agent knows every other; hierarchical: a tree of groups of about 100.")
     @Nullable
     Topology topology;
 
     @Option(
             names = "--timing",
             paramLabel = "KIND",
-            description = "lockstep (default): rounds, as the literature has them; network: latencies and timers.")
+            description = "lockstep (default): synchronous rounds; network: latencies and timers.")
     @Nullable
     TimingKind timing;
 
-    @Option(names = "--loss", paramLabel = "SHARE", description = "Share of datagrams lost, 0 to 1. Default 0.")
+    @Option(names = "--loss", paramLabel = "SHARE", description = "Fraction of datagrams lost, 0 to 1. Default 0.")
     @Nullable
     Double loss;
 
     @Option(
             names = "--until",
             paramLabel = "END",
-            description = "In a tree: quiet (default): nobody offers or resends any more; held: all hold the update.")
+            description = "When a run in a tree ends. quiet (default): no agent offers or resends the update any more;"
++ " held: all agents have it.")
     Options.@Nullable End end;
 
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "A scenario file, or the name of a ready one: workload, faults and expectations.")
+            description = "A scenario file, or the name of a built-in scenario: workload, faults and expectations.")
     @Nullable
     String scenario;
 
     @Option(
             names = "--chaos",
             paramLabel = "SHARE",
-            description = "Random faults from the seed: each kind has this share of the time and of the agents, above 0"
-                    + " and up to 1. 100 agents with network timing unless something else is said.")
+            description = "Injects random faults derived from the seed. Each kind affects this fraction of the time and"
++ " of the agents (above 0, at most 1). Defaults to 100 agents with network timing.")
     @Nullable
     Double chaos;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Seed of all luck. Default 1, or the scenario's.")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed. Default 1, or the scenario's.")
     @Nullable
     Long seed;
 
     @Option(
             names = "--threads",
             paramLabel = "T",
-            description = "Threads; no result depends on it. Default: all cores.")
+            description = "Number of threads; does not affect results. Default: all cores.")
     @Nullable
     Integer threads;
 
@@ -102,55 +103,55 @@ final class SwarmOptions {
             names = "--partition-size",
             paramLabel = "P",
             defaultValue = "0",
-            description = "Agents per partition; no result depends on it.")
+            description = "Agents per partition; does not affect results.")
     int shardSize;
 
-    @Option(names = "--otlp", paramLabel = "URL", description = "Tells an OTLP receiver over HTTP what the agents do.")
+    @Option(names = "--otlp", paramLabel = "URL", description = "Exports the agents' telemetry over OTLP/HTTP.")
     @Nullable
     String otlp;
 
     @Option(
             names = "--progress",
             negatable = true,
-            description = "Shows a progress bar on standard error. Default: if there is a terminal.")
+            description = "Shows a progress bar on standard error. Default: on in a terminal.")
     @Nullable
     Boolean progress;
 
     /**
-     * Checks the options before anything is done.
+     * Validates the options.
      *
-     * @param option the option that names the number of agents
-     * @param agents that number
+     * @param option the name of the option that sets the number of agents
+     * @param agents its value
      */
     void check(String option, @Nullable Integer agents) {
         if (agents != null && (agents < 2 || agents > AGENTS_MAX)) {
-            throw wrong(option + " " + agents + " is not within 2 to " + AGENTS_MAX);
+            throw wrong(option + " " + agents + " must be between 2 and " + AGENTS_MAX);
         }
         if (fanout != null && (fanout < 0 || fanout > GossipSettings.FANOUT_MAX)) {
-            throw wrong("--fanout " + fanout + " is not within 0 to " + GossipSettings.FANOUT_MAX);
+            throw wrong("--fanout " + fanout + " must be between 0 and " + GossipSettings.FANOUT_MAX);
         }
         if (loss != null && !(loss >= 0 && loss <= 1)) {
-            throw wrong("--loss " + loss + " is not a share, 0 to 1");
+            throw wrong("--loss " + loss + " must be between 0 and 1");
         }
         if (threads != null && (threads < 1 || threads > THREADS_MAX)) {
-            throw wrong("--threads " + threads + " is not within 1 to " + THREADS_MAX);
+            throw wrong("--threads " + threads + " must be between 1 and " + THREADS_MAX);
         }
         if (chaos != null && !(chaos > 0 && chaos <= 1)) {
-            throw wrong("--chaos " + chaos + " is not a share above 0 and up to 1");
+            throw wrong("--chaos " + chaos + " must be above 0 and at most 1");
         }
         if (shardSize < 0) {
             throw wrong("--partition-size " + shardSize + " is negative");
         }
     }
 
-    /** Returns the error for a command that makes no sense. */
+    /** Returns the exception for invalid usage. */
     ParameterException wrong(String message) {
         return new ParameterException(spec().commandLine(), message);
     }
 
-    /** Returns the same error for a mistake that was found elsewhere. */
-    ParameterException wrong(String message, Throwable mistake) {
-        return new ParameterException(spec().commandLine(), message, mistake);
+    /** Returns the exception for invalid usage, with a cause. */
+    ParameterException wrong(String message, Throwable cause) {
+        return new ParameterException(spec().commandLine(), message, cause);
     }
 
     /** Returns whether the user gave an option. */
@@ -159,10 +160,7 @@ final class SwarmOptions {
     }
 
     private CommandSpec spec() {
-        if (spec == null) {
-            throw new IllegalStateException("not called by picocli");
-        }
-        return spec;
+        return Objects.requireNonNull(spec, "not called by picocli");
     }
 
     /** Returns the scenario that the options describe. */
@@ -207,21 +205,21 @@ final class SwarmOptions {
         return loss == null ? adapted : adapted.withLoss(loss);
     }
 
-    /** Returns the options that say what happens, as they were given. They repeat the run, together with the seed. */
+    /** Returns the given options that affect the outcome. Together with the seed they reproduce the run. */
     Map<String, String> given(@Nullable Integer agents) {
         Map<String, String> given = new LinkedHashMap<>();
-        note(given, "scenario", scenario);
-        note(given, "agents", agents);
-        note(given, "fanout", fanout);
-        note(given, "topology", topology);
-        note(given, "timing", timing);
-        note(given, "loss", loss);
-        note(given, "chaos", chaos);
-        note(given, "until", end);
+        putIfSet(given, "scenario", scenario);
+        putIfSet(given, "agents", agents);
+        putIfSet(given, "fanout", fanout);
+        putIfSet(given, "topology", topology);
+        putIfSet(given, "timing", timing);
+        putIfSet(given, "loss", loss);
+        putIfSet(given, "chaos", chaos);
+        putIfSet(given, "until", end);
         return given;
     }
 
-    /** Takes the options that are not given here from those of an earlier run. */
+    /** Fills in missing options from those of an earlier run. */
     void adopt(Map<String, String> earlier) {
         scenario = scenario == null ? earlier.get("scenario") : scenario;
         fanout = fanout == null ? read(earlier, "fanout", Integer::valueOf) : fanout;
@@ -241,13 +239,13 @@ final class SwarmOptions {
         return word.toUpperCase(Locale.ROOT);
     }
 
-    private static void note(Map<String, String> given, String option, @Nullable Object value) {
+    private static void putIfSet(Map<String, String> given, String option, @Nullable Object value) {
         if (value != null) {
             given.put(option, value instanceof Enum<?> kind ? word(kind) : value.toString());
         }
     }
 
-    /** Returns the word for a choice. */
+    /** Returns the command-line spelling of an enum constant. */
     static String word(Enum<?> choice) {
         return choice.name().toLowerCase(Locale.ROOT);
     }
@@ -261,40 +259,40 @@ final class SwarmOptions {
         return seed == null ? chosen.seed() : seed;
     }
 
-    /** Returns what happens in the run with a seed: the scenario, and chaos if that was asked for. */
+    /** Returns the scenario of the run with this seed, including the random faults of {@code --chaos}. */
     Scenario drawn(Scenario chosen, long runSeed) {
         return chaos == null ? chosen : Chaos.in(chosen, chaos, runSeed);
     }
 
-    /** Returns how a scenario is run with a seed. */
+    /** Returns the run options for a seed. */
     Options options(long runSeed) {
         return new Options(runSeed, threads(), shardSize, end == null ? Options.End.QUIET : end);
     }
 
-    /** Returns the run that signals are about. */
+    /** Returns the identity of the run in telemetry. */
     RunIdentity subject(Scenario chosen, Options options) {
         int size = options.shardSize(chosen.places());
         return new RunIdentity(chosen.name(), options.seed(), (chosen.places() + size - 1) / size);
     }
 
-    /** Returns the receiver of signals, or null if there is none. */
+    /** Returns the OTLP export settings, or null without {@code --otlp}. */
     @Nullable
     ExportSettings receiver() {
         return otlp == null ? null : new ExportSettings(otlp, Map.of(), EXPORT_INTERVAL);
     }
 
-    /** Runs a scenario. Shows a progress bar on a terminal. */
-    Result play(Scenario planned, Options options, Witness witness, Chronicler chronicler) {
-        return play(planned, options, witness, chronicler, Checkpointer.none());
+    /** Runs a scenario without saving the swarm. */
+    Result play(Scenario planned, Options options, Witness tracer, Chronicler recorder) {
+        return play(planned, options, tracer, recorder, Checkpointer.none());
     }
 
-    /** Runs a scenario in the same way, and saves the swarm. */
-    Result play(Scenario planned, Options options, Witness witness, Chronicler chronicler, Checkpointer keeper) {
+    /** Runs a scenario, with a progress bar if enabled. */
+    Result play(Scenario planned, Options options, Witness tracer, Chronicler recorder, Checkpointer checkpointer) {
         Scenario chosen = drawn(planned, options.seed());
-        return shown(progress -> Simulation.play(chosen, options, progress, witness, chronicler, keeper));
+        return shown(progress -> Simulation.play(chosen, options, progress, tracer, recorder, checkpointer));
     }
 
-    /** Does something that takes long. Shows a progress bar on a terminal. */
+    /** Runs a long task, with a progress bar if enabled. */
     Result shown(Function<Progress, Result> work) {
         if (!showsProgress()) {
             return work.apply(Progress.UNSEEN);
@@ -307,7 +305,7 @@ final class SwarmOptions {
         }
     }
 
-    @SuppressWarnings("SystemConsoleNull") // it is null where standard output is no terminal and JLine is absent
+    @SuppressWarnings("SystemConsoleNull") // null if standard output is not a terminal and JLine is absent
     boolean showsProgress() {
         Console console = System.console();
         return progress == null ? console != null && console.isTerminal() : progress;

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a sweep of a command, and tells its table once: after the last run, or when the user interrupts. */
+/** Runs a sweep and prints its table once: after the last run, or on an interrupt. */
 final class SweepRun {
     private static final List<String> SCENARIO_OPTIONS = List.of("agents", "fanout", "topology", "timing", "loss");
 
@@ -29,17 +29,17 @@ final class SweepRun {
     private final @Nullable Path csv;
     private final SweepFile file;
     private final Sweep sweep;
-    private boolean told;
+    private boolean printed;
 
     /**
      * Prepares the sweep.
      *
-     * @param real describes the agents; null for those of a scenario
-     * @param json keeps the finished runs; null for nowhere
+     * @param real builds the swarms of {@code --like}; null to sweep a scenario
+     * @param json the file that stores finished runs, or null
      */
     SweepRun(
             SwarmOptions swarm,
-            WhatIfOptions asked,
+            WhatIfOptions whatIf,
             @Nullable LikeReal real,
             @Nullable Integer agents,
             int runs,
@@ -50,8 +50,8 @@ final class SweepRun {
         this.swarm = swarm;
         this.out = out;
         this.err = err;
-        this.csv = asked.csv;
-        List<Axis> axes = axes(asked.sweep, real != null);
+        this.csv = whatIf.csv;
+        List<Axis> axes = axes(whatIf.sweep, real != null);
         Function<Map<String, String>, Experiment> experiments = real == null
                 ? point -> scenario(point, agents)
                 : point -> new RehearsalExperiment(real.prospect(point));
@@ -60,7 +60,7 @@ final class SweepRun {
         try {
             file = SweepFile.open(json);
         } catch (IllegalArgumentException other) {
-            throw swarm.wrong("--json " + json + " " + other.getMessage() + ": name another file", other);
+            throw swarm.wrong("--json " + json + " " + other.getMessage() + "; choose another file", other);
         }
     }
 
@@ -68,27 +68,27 @@ final class SweepRun {
         List<Axis> axes;
         try {
             axes = Axis.parse(texts);
-        } catch (IllegalArgumentException mistake) {
-            throw swarm.wrong("--sweep " + String.join(" --sweep ", texts) + ": " + mistake.getMessage(), mistake);
+        } catch (IllegalArgumentException e) {
+            throw swarm.wrong("--sweep " + String.join(" --sweep ", texts) + ": " + e.getMessage(), e);
         }
         Set<String> settings = new HashSet<>();
         for (Axis axis : axes) {
             List<String> known = real ? LikeReal.OPTIONS : SCENARIO_OPTIONS;
             if (real ? !LikeReal.isVariable(axis.name()) : !known.contains(axis.name())) {
                 String more = real
-                        ? ", or a setting of the protocol such as gossip.interval"
-                        : "; with --like there are more";
+                        ? ", or a protocol setting such as gossip.interval"
+                        : "; --like supports more";
                 throw swarm.wrong("--sweep " + axis.name() + ": expected one of " + String.join(", ", known) + more);
             }
             for (String option : known) {
                 boolean same = option.equals(axis.name())
                         || (real && LikeReal.setting(option).equals(LikeReal.setting(axis.name())));
                 if (same && swarm.isGiven("--" + option)) {
-                    throw swarm.wrong("--" + option + " and --sweep " + axis.name() + " exclude each other");
+                    throw swarm.wrong("--" + option + " and --sweep " + axis.name() + " are mutually exclusive");
                 }
             }
             if (real && !settings.add(LikeReal.setting(axis.name()))) {
-                throw swarm.wrong("--sweep " + axis.name() + " is there twice, under two names");
+                throw swarm.wrong("--sweep " + axis.name() + " is given twice under different names");
             }
         }
         return axes;
@@ -106,18 +106,18 @@ final class SweepRun {
             changed.check("--agents", size);
             return new ScenarioExperiment(
                     changed.scenario(size), changed.end == null ? Options.End.QUIET : changed.end);
-        } catch (IllegalArgumentException mistake) {
-            throw swarm.wrong("--sweep: " + point + " is not possible: " + mistake.getMessage(), mistake);
+        } catch (IllegalArgumentException e) {
+            throw swarm.wrong("--sweep: " + point + " is invalid: " + e.getMessage(), e);
         }
     }
 
-    /** Does what is missing. Returns whether everything held in every run. */
+    /** Runs the missing simulations. Returns whether every run passed. */
     boolean play() {
         int before = sweep.resume(file);
         if (before > 0) {
-            err.printf("murmur sim: %d of %d runs are finished already%n", before, sweep.size());
+            err.printf("murmur sim: %d of %d runs are already finished%n", before, sweep.size());
         }
-        file.tell(sweep::points);
+        file.summarise(sweep::points);
         Thread interrupted = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
@@ -131,7 +131,7 @@ final class SweepRun {
             if (shown) {
                 err.println();
             }
-            tell();
+            printTable();
         } finally {
             SimCommand.unhook(interrupted);
         }
@@ -142,18 +142,18 @@ final class SweepRun {
     }
 
     private synchronized void interrupted() {
-        if (!told) {
-            out.printf("%nInterrupted. The same command goes on from here if it has --json FILE.%n");
-            tell();
+        if (!printed) {
+            out.printf("%nInterrupted. With --json FILE, repeat the command to resume.%n");
+            printTable();
         }
     }
 
-    private synchronized void tell() {
-        told = true;
+    private synchronized void printTable() {
+        printed = true;
         sweep.write(file);
         SweepTable table = new SweepTable(sweep.points());
         out.print(table.text());
-        out.println("Means of the runs; ± or brackets have the bounds that hold the true mean with 95 % confidence.");
+        out.println("Values are means over the runs; ± or brackets give the 95 % confidence interval.");
         out.flush();
         if (csv != null) {
             try {

@@ -11,73 +11,73 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers what a swarm would do.
+ * Runs a forecast ({@code --like}) or a sweep ({@code --sweep}).
  *
- * @param agents as the command has them
- * @param runs of each swarm
- * @param json where to write the answer, too; null for nowhere
+ * @param agents the value of {@code --agents}, or null
+ * @param runs the number of runs per swarm
+ * @param json the file for the JSON result, or null
  */
 record WhatIf(
         SwarmOptions swarm,
-        WhatIfOptions asked,
+        WhatIfOptions options,
         @Nullable Integer agents,
         int runs,
         @Nullable Path json) {
     private static final int TIMES = 10;
-    /** A larger swarm takes minutes, and is simulated only if the user asks for its size. */
+    /** Larger swarms take minutes to simulate, so their size must be given explicitly. */
     private static final int AGENTS_QUICK = 10_000;
 
     private static final int EXCHANGES_FEW = 200;
 
-    /** Returns whether everything held that was checked. */
+    /** Returns whether all checks passed. */
     boolean answer(PrintWriter out, PrintWriter err) throws IOException {
-        String source = asked.like;
-        SeenSwarm seen = source != null && SeenSwarm.isNamed(source) ? ask(source) : null;
+        String source = options.like;
+        SeenSwarm seen = source != null && SeenSwarm.isNamed(source) ? fetch(source) : null;
         if (seen != null && seen.exchanges() < EXCHANGES_FEW) {
             err.printf(
-                    "murmur sim: the agent has seen only %d exchanges, so its latencies and its loss are rough%n",
+                    "murmur sim: the agent has seen only %d exchanges, so latency and loss are rough estimates%n",
                     seen.exchanges());
         }
         LikeReal real = source == null
                 ? null
-                : new LikeReal(swarm, asked, seen == null ? source : null, seen, agents, System.getenv());
-        if (asked.sweep.length > 0) {
-            return new SweepRun(swarm, asked, real, agents, runs, json, out, err).play();
+                : new LikeReal(swarm, options, seen == null ? source : null, seen, agents, System.getenv());
+        if (options.sweep.length > 0) {
+            return new SweepRun(swarm, options, real, agents, runs, json, out, err).play();
         }
         if (real != null && source != null) {
-            SwarmSpec now = real.prospect(Map.of());
-            if (seen != null && agents == null && now.agents() > AGENTS_QUICK) {
-                throw swarm.wrong("--like " + source + ": a swarm of " + now.agents()
-                        + " agents takes long to simulate; say --agents " + now.agents() + " if you want that");
+            SwarmSpec current = real.prospect(Map.of());
+            if (seen != null && agents == null && current.agents() > AGENTS_QUICK) {
+                throw swarm.wrong("--like " + source + ": a swarm of " + current.agents()
+                        + " agents is slow to simulate; pass --agents " + current.agents() + " to confirm");
             }
-            forecast(source, seen == null ? Map.of("as asked", now) : questions(now), out);
+            forecast(source, seen == null ? Map.of("as asked", current) : variants(current), out);
         }
         return true;
     }
 
-    private SeenSwarm ask(String api) {
+    private SeenSwarm fetch(String api) {
         try {
             return SeenSwarm.ask(api, System.getenv().getOrDefault("MURMUR_TOKEN", ""));
         } catch (IOException | IllegalArgumentException failure) {
-            String why = failure.getMessage() == null ? "no answer" : failure.getMessage();
+            String why = failure.getMessage() == null ? "no response" : failure.getMessage();
             throw swarm.wrong("--like " + api + ": " + why, failure);
         }
     }
 
-    /** Returns the swarm of a running agent, and what may become of it. */
-    private static Map<String, SwarmSpec> questions(SwarmSpec now) {
-        Map<String, SwarmSpec> questions = new LinkedHashMap<>();
-        questions.put("today", now);
-        if (now.agents() * TIMES <= AGENTS_QUICK) {
-            questions.put("10 x agents", now.withAgents(TIMES * now.agents()));
+    /** Returns a running agent's swarm and its variants. The names appear in the JSON result. */
+    private static Map<String, SwarmSpec> variants(SwarmSpec current) {
+        Map<String, SwarmSpec> variants = new LinkedHashMap<>();
+        variants.put("today", current);
+        if (current.agents() * TIMES <= AGENTS_QUICK) {
+            variants.put("10 x agents", current.withAgents(TIMES * current.agents()));
         }
-        if (now.zones() > 1 && now.withoutZone().agents() > 1) {
-            questions.put("a zone less", now.withoutZone());
+        if (current.zones() > 1 && current.withoutZone().agents() > 1) {
+            variants.put("a zone less", current.withoutZone());
         }
-        if (now.writesPerSecond() > 0) {
-            questions.put("2 x writes", now.withWrites(2 * now.writesPerSecond()));
+        if (current.writesPerSecond() > 0) {
+            variants.put("2 x writes", current.withWrites(2 * current.writesPerSecond()));
         }
-        return questions;
+        return variants;
     }
 
     private void forecast(String source, Map<String, SwarmSpec> swarms, PrintWriter out) throws IOException {

@@ -8,10 +8,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The options that ask what a swarm of real agents would do. */
+/** The options for forecasts and sweeps. */
 final class WhatIfOptions {
-    /** The options that such a question takes. Any other one would have no effect. */
-    private static final Set<String> TAKEN = Set.of(
+    /** The options that can be combined with {@code --like}; others would have no effect. */
+    private static final Set<String> ALLOWED_WITH_LIKE = Set.of(
             "--like",
             "--zones",
             "--latency",
@@ -28,8 +28,8 @@ final class WhatIfOptions {
             "--csv",
             "--progress");
 
-    /** The options that a sweep of a scenario takes. */
-    private static final Set<String> SWEPT = Set.of(
+    /** The options that can be combined with a sweep of a scenario. */
+    private static final Set<String> ALLOWED_WITH_SWEEP = Set.of(
             "--sweep",
             "--csv",
             "--scenario",
@@ -45,37 +45,37 @@ final class WhatIfOptions {
             "--json",
             "--progress");
 
-    private static final Set<String> NEEDY = Set.of("--zones", "--latency", "--zone-latency");
+    private static final Set<String> REQUIRE_LIKE = Set.of("--zones", "--latency", "--zone-latency");
 
     @Option(
             names = "--like",
             paramLabel = "FILE|URL",
             description =
-                    "Says what a swarm of agents with this configuration (murmur.yaml) would do, in the time of a"
-                            + " clock: until all hold a write, until a death is known, until another leader acts. For the"
-                            + " address of a running agent's API, says it for that agent's swarm, and for a larger and a busier one.")
+                    "Forecasts write propagation, failure detection and leader failover times for agents with this"
++ " configuration (murmur.yaml). Given the URL of a running agent's API, forecasts that"
++ " agent's swarm, a larger one and a busier one.")
     @Nullable
     String like;
 
     @Option(
             names = "--zones",
             paramLabel = "Z",
-            description = "With --like: zones that the agents are spread over. Default 1.")
+            description = "With --like: number of zones. Default 1.")
     @Nullable
     Integer zones;
 
     @Option(
             names = "--latency",
             paramLabel = "TIME",
-            description = "With --like: median time of a datagram within a zone, one way; one in a hundred takes four"
-                    + " times as long. Default 500us.")
+            description = "With --like: median one-way latency within a zone; the 99th percentile is four"
++ " times as high. Default 500us.")
     @Nullable
     String latency;
 
     @Option(
             names = "--zone-latency",
             paramLabel = "TIME",
-            description = "With --like: the same from one zone to another. Default 1ms.")
+            description = "With --like: median one-way latency between zones. Default 1ms.")
     @Nullable
     String zoneLatency;
 
@@ -83,32 +83,32 @@ final class WhatIfOptions {
             names = "--sweep",
             paramLabel = "OPTION=VALUES",
             description =
-                    "Tries all values of an option, such as fanout=2..6 or loss=0,0.1,0.3, with --runs seeds each."
-                            + " Several of these try every combination. With --like, settings have values, too, such as"
-                            + " gossip.interval=100ms,1s. With --json FILE the same command goes on after an interrupt.")
+                    "Runs each value of an option, such as fanout=2..6 or loss=0,0.1,0.3, with --runs seeds each."
+                            + " Repeat it to run every combination. With --like, settings can be swept too, such as"
+                            + " gossip.interval=100ms,1s. With --json FILE, an interrupted sweep can be resumed.")
     String[] sweep = {};
 
-    @Option(names = "--csv", paramLabel = "FILE", description = "With --sweep: writes the table as CSV, too.")
+    @Option(names = "--csv", paramLabel = "FILE", description = "With --sweep: also writes the table as CSV.")
     @Nullable
     Path csv;
 
-    /** Returns whether the command is such a question. */
+    /** Returns whether a forecast or sweep was requested. */
     boolean isAsked() {
         return like != null || sweep.length > 0;
     }
 
-    /** Refuses options that would have no effect. */
+    /** Rejects options that would have no effect. */
     void check(CommandLine command) {
         for (OptionSpec option : command.getParseResult().matchedOptions()) {
             String name = option.longestName();
-            if (like != null && !TAKEN.contains(name)) {
-                throw new ParameterException(command, name + " does not go with --like");
+            if (like != null && !ALLOWED_WITH_LIKE.contains(name)) {
+                throw new ParameterException(command, name + " cannot be combined with --like");
             }
-            if (like == null && NEEDY.contains(name)) {
+            if (like == null && REQUIRE_LIKE.contains(name)) {
                 throw new ParameterException(command, name + " needs --like");
             }
-            if (like == null && sweep.length > 0 && !SWEPT.contains(name)) {
-                throw new ParameterException(command, name + " does not go with --sweep");
+            if (like == null && sweep.length > 0 && !ALLOWED_WITH_SWEEP.contains(name)) {
+                throw new ParameterException(command, name + " cannot be combined with --sweep");
             }
         }
         if (csv != null && sweep.length == 0) {

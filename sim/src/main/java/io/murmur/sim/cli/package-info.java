@@ -1,4 +1,4 @@
-/** The command {@code murmur sim}. */
+/** The {@code murmur sim} command and its options. */
 @NullMarked
 package io.murmur.sim.cli;
 

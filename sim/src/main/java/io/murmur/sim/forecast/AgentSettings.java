@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of an agent's configuration that decides what the protocol does.
+ * The part of an agent's configuration that affects the protocol.
  *
- * @param settings of every agent
- * @param hierarchy of every agent; null in a flat swarm
- * @param leftOut the paths of settings that were given and have no effect on a simulated agent
+ * @param settings the protocol settings of every agent
+ * @param hierarchy the tree settings of every agent; null in a flat swarm
+ * @param leftOut the paths of configured settings that do not affect a simulated agent
  */
 public record AgentSettings(Settings settings, @Nullable HierarchySettings hierarchy, List<String> leftOut) {
-    /** Takes what counts from a configuration. */
+    /** Extracts the relevant settings from a configuration. */
     public static AgentSettings of(Config config) {
         return new AgentSettings(config.settings(), config.hierarchical() ? config.hierarchy() : null, leftOut(config));
     }

@@ -6,80 +6,69 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Notes which agents have told an awaited event, and when. What is awaited changes only between two intervals. */
+/** Records which agents have emitted an awaited event, and when. The awaited event changes only between intervals. */
 final class Awaited implements EventSink.Factory {
-    private final List<Part> parts = new ArrayList<>();
-    private Wanted wanted = (agent, event) -> false;
+    private final List<ShardSink> sinks = new ArrayList<>();
+    private Filter filter = (agent, event) -> false;
 
-    /** Says whether an event of an agent is awaited. */
+    /** Matches the awaited event. */
     @FunctionalInterface
-    interface Wanted {
-        boolean is(int agent, Event event);
+    interface Filter {
+        boolean matches(int agent, Event event);
     }
 
     /** The events of one shard's agents. */
-    private final class Part implements EventSink {
+    private final class ShardSink implements EventSink {
         private final BitSet agents = new BitSet();
         private long firstNanos = Long.MAX_VALUE;
         private long lastNanos = Long.MIN_VALUE;
-        private int first = -1;
+        
 
         @Override
         public void observe(int agent, long nowNanos, Event event) {
-            if (!wanted.is(agent, event) || agents.get(agent)) {
+            if (!filter.matches(agent, event) || agents.get(agent)) {
                 return;
             }
             agents.set(agent);
             lastNanos = Math.max(lastNanos, nowNanos);
-            if (nowNanos < firstNanos) {
-                firstNanos = nowNanos;
-                first = agent;
-            }
+            firstNanos = Math.min(firstNanos, nowNanos);
         }
 
         private void clear() {
             agents.clear();
             firstNanos = Long.MAX_VALUE;
             lastNanos = Long.MIN_VALUE;
-            first = -1;
+            
         }
     }
 
     @Override
     public EventSink open(int first, int count) {
-        Part part = new Part();
-        parts.add(part);
-        return part;
+        ShardSink sink = new ShardSink();
+        sinks.add(sink);
+        return sink;
     }
 
-    /** Forgets what was noted, and waits for something else. */
-    void await(Wanted next) {
-        wanted = next;
-        parts.forEach(Part::clear);
+    /** Clears the records and starts waiting for another event. */
+    void await(Filter next) {
+        filter = next;
+        sinks.forEach(ShardSink::clear);
     }
 
-    /** Returns how many agents have told it. */
+    /** Returns how many agents have emitted the event. */
     int count() {
-        return parts.stream().mapToInt(part -> part.agents.cardinality()).sum();
+        return sinks.stream().mapToInt(sink -> sink.agents.cardinality()).sum();
     }
 
-    /** Returns when the first agent told it. */
+    /** Returns when the first agent emitted the event. */
     long firstNanos() {
-        return parts.stream().mapToLong(part -> part.firstNanos).min().orElseThrow();
+        return sinks.stream().mapToLong(sink -> sink.firstNanos).min().orElseThrow();
     }
 
-    /** Returns when the last agent told it. */
+    /** Returns when the last agent emitted the event. */
     long lastNanos() {
-        return parts.stream().mapToLong(part -> part.lastNanos).max().orElseThrow();
+        return sinks.stream().mapToLong(sink -> sink.lastNanos).max().orElseThrow();
     }
 
-    /** Returns the agent that told it first, or -1. */
-    int first() {
-        long first = firstNanos();
-        return parts.stream()
-                .filter(part -> part.firstNanos == first)
-                .mapToInt(part -> part.first)
-                .findFirst()
-                .orElse(-1);
-    }
+    
 }

@@ -1,24 +1,24 @@
 package io.murmur.sim.forecast;
 
 /**
- * What is done to a swarm, one thing after the other.
+ * The phases of a forecast, in order.
  *
- * @param restSeconds until it is quiet
- * @param idleSeconds for which datagrams are counted
- * @param writes that are followed until all agents hold them
- * @param deaths of agents, each followed until all that knew the agent know of it
- * @param successions deaths of leaders, each followed until another one acts; only in a tree
+ * @param restSeconds the warm-up time
+ * @param idleSeconds the time during which background traffic is measured
+ * @param writes the number of writes, each timed until all agents have it
+ * @param deaths the number of crashes, each timed until all agents that knew the victim declare it dead
+ * @param successions the number of leader crashes, each timed until a new leader has its lease; only in a tree
  */
 public record ForecastPlan(int restSeconds, int idleSeconds, int writes, int deaths, int successions) {
-    /** The usual programme. */
+    /** The default plan. */
     public static final ForecastPlan USUAL = new ForecastPlan(25, 10, 10, 3, 3);
 
-    /** The part of the agents that may die, so that the swarm stays what it was. */
-    private static final int PART = 5;
+    /** At most one agent in this many crashes per phase, so that the swarm keeps roughly its size. */
+    private static final int CRASH_DIVISOR = 5;
 
-    /** Returns the same with no more deaths than a swarm of that size can take, but one of each kind. */
+    /** Returns this plan with its crashes capped for a swarm of the given size. The cap is at least one per phase. */
     public ForecastPlan fitting(int agents) {
-        int most = Math.max(1, agents / PART);
-        return new ForecastPlan(restSeconds, idleSeconds, writes, Math.min(deaths, most), Math.min(successions, most));
+        int max = Math.max(1, agents / CRASH_DIVISOR);
+        return new ForecastPlan(restSeconds, idleSeconds, writes, Math.min(deaths, max), Math.min(successions, max));
     }
 }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * How long things took in a swarm. What did not happen in time took infinitely long.
+ * The measurements of a forecast. A measurement that timed out is infinite.
  *
- * @param updateMillis from each write until all live agents held it
- * @param deathMillis from the death of an agent until all that knew it knew that it is dead
- * @param leaderMillis from the death of a leader until another one acted; empty in a flat swarm
- * @param datagramsPerSecond that an agent sent, on average, while nothing but the usual writes happened
- * @param bytesPerSecond of these datagrams, with all headers
+ * @param updateMillis time from each write until all live agents had it
+ * @param deathMillis time from each crash until all agents that knew the victim declared it dead
+ * @param leaderMillis time from each leader crash until a new leader had its lease; empty in a flat swarm
+ * @param datagramsPerSecond the mean send rate per agent, with only the background writes
+ * @param bytesPerSecond the size of those datagrams, including all headers
  */
 public record ForecastResult(
         List<Double> updateMillis,
@@ -19,7 +19,7 @@ public record ForecastResult(
         List<Double> leaderMillis,
         List<Double> datagramsPerSecond,
         List<Double> bytesPerSecond) {
-    /** Returns the findings of several runs together. */
+    /** Concatenates the measurements of several runs. */
     public static ForecastResult of(List<ForecastResult> runs) {
         return new ForecastResult(
                 all(runs, ForecastResult::updateMillis),
@@ -35,7 +35,7 @@ public record ForecastResult(
         return List.copyOf(all);
     }
 
-    /** Returns the middle one of some values. Returns not a number if there are none. */
+    /** Returns the median, or NaN if there are no values. */
     public static double median(List<Double> values) {
         if (values.isEmpty()) {
             return Double.NaN;

@@ -21,78 +21,78 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Plays a programme on a simulated swarm, and takes the times. */
+/** Runs a {@link ForecastPlan} on a simulated swarm and measures the times. */
 public final class Forecaster {
     private static final double NANOS = 1e9;
     private static final double NANOS_PER_MILLI = 1e6;
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
     private static final int VALUE_BYTES = 56;
-    /** The keys that usual writes go to, again and again. */
+    /** The number of keys that background writes are spread over. */
     private static final int KEYS = 1_000;
-    /** With fewer agents, nobody would be left to learn of a death from another. */
+    /** With fewer agents, no survivor could learn of a crash from another. */
     private static final int ALIVE_MIN = 3;
-    /** What the envelope (version 2), UDP and IP add to a datagram. */
+    /** The overhead of the envelope (version 2), UDP and IP per datagram. */
     private static final int HEADERS_BYTES = 49 + 8 + 20;
 
-    private final SwarmSpec prospect;
+    private final SwarmSpec spec;
     private final Swarm swarm;
     private final Awaited awaited;
     private final long salt;
     private long draws;
-    private double due;
+    private double writesDue;
 
-    private Forecaster(SwarmSpec prospect, Swarm swarm, Awaited awaited, long seed) {
-        this.prospect = prospect;
+    private Forecaster(SwarmSpec spec, Swarm swarm, Awaited awaited, long seed) {
+        this.spec = spec;
         this.swarm = swarm;
         this.awaited = awaited;
         this.salt = mix(seed, 0x7E4EA5);
     }
 
-    /** Plays a programme with the luck of a seed. */
-    public static ForecastResult of(SwarmSpec prospect, ForecastPlan programme, long seed, int threads) {
+    /** Runs a plan with the given seed. */
+    public static ForecastResult of(SwarmSpec spec, ForecastPlan phases, long seed, int threads) {
         Awaited awaited = new Awaited();
-        try (Swarm swarm = new Swarm(prospect.plan(seed, threads), awaited)) {
-            return new Forecaster(prospect, swarm, awaited, seed).play(programme.fitting(prospect.agents()));
+        try (Swarm swarm = new Swarm(spec.plan(seed, threads), awaited)) {
+            return new Forecaster(spec, swarm, awaited, seed).play(phases.fitting(spec.agents()));
         }
     }
 
-    private ForecastResult play(ForecastPlan programme) {
-        pause(programme.restSeconds());
+    private ForecastResult play(ForecastPlan phases) {
+        pause(phases.restSeconds());
         Figures before = swarm.figures();
-        pause(programme.idleSeconds());
+        pause(phases.idleSeconds());
         Figures after = swarm.figures();
-        double seconds = programme.idleSeconds() * (double) prospect.agents();
+        double seconds = phases.idleSeconds() * (double) spec.agents();
         double datagrams = (after.sent() - before.sent()) / seconds;
         double bytes = (after.bytesSent() - before.bytesSent()) / seconds + HEADERS_BYTES * datagrams;
-        List<Double> updates = repeat(programme.writes(), 2, this::update);
-        List<Double> deaths = repeat(programme.deaths(), ALIVE_MIN, this::death);
-        List<Double> successions = prospect.settings().hierarchy() == null
+        List<Double> updates = repeat(phases.writes(), 2, this::update);
+        List<Double> deaths = repeat(phases.deaths(), ALIVE_MIN, this::death);
+        List<Double> successions = spec.settings().hierarchy() == null
                 ? List.of()
-                : repeat(programme.successions(), ALIVE_MIN, this::succession);
+                : repeat(phases.successions(), ALIVE_MIN, this::succession);
         return new ForecastResult(updates, deaths, successions, List.of(datagrams), List.of(bytes));
     }
 
     /**
-     * Measures something again and again, at moments that have nothing to do with each other.
+     * Repeats a measurement at random intervals.
      *
-     * @param least how many agents must run for it
+     * @param aliveMin the number of running agents that it requires
      */
-    private List<Double> repeat(int times, int least, Measurement measurement) {
+    private List<Double> repeat(int times, int aliveMin, Measurement measurement) {
         List<Double> millis = new ArrayList<>();
-        for (int i = 0; i < times && running().count() >= least; i++) {
-            pause(3 + 2 * chance());
+        for (int i = 0; i < times && running().count() >= aliveMin; i++) {
+            pause(3 + 2 * random());
             millis.add(measurement.millis());
         }
         return millis;
     }
 
-    /** Something that takes time. */
+    /** Measures one duration. */
     @FunctionalInterface
     private interface Measurement {
         double millis();
     }
 
-    // --- what is measured ------------------------------------------------------------------------------------------
+    // --- measurements ---
 
     private double update() {
         int writer = any(swarm::running);
@@ -105,10 +105,10 @@ public final class Forecaster {
                 && applied.entry().version() == entry.version()
                 && applied.entry().owner() == entry.owner());
         int others = (int) running().count() - 1;
-        return passes(others) ? (awaited.lastNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
+        return awaitEvents(others) ? (awaited.lastNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
     }
 
-    /** Stops an agent, and waits until all that know it know that it is dead. In a tree that is its group. */
+    /** Crashes an agent and waits until all agents that know it declare it dead. In a tree, that is its group. */
     private double death() {
         int victim = any(swarm::running);
         long id = swarm.population().id(victim);
@@ -118,7 +118,7 @@ public final class Forecaster {
         awaited.await((agent, event) -> event instanceof Event.MemberChanged changed
                 && changed.member().id() == id
                 && changed.member().status() == Status.DEAD);
-        return passes(knowing) ? (awaited.lastNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
+        return awaitEvents(knowing) ? (awaited.lastNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
     }
 
     private boolean knows(int index, long id) {
@@ -140,7 +140,7 @@ public final class Forecaster {
                 (agent, event) -> event instanceof TreeEvent.Elected(int level, long of, ElectionEvent.LeaseBegan _)
                         && level == 0
                         && of == group);
-        return passes(1) ? (awaited.firstNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
+        return awaitEvents(1) ? (awaited.firstNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
     }
 
     private boolean leads(int index) {
@@ -160,15 +160,15 @@ public final class Forecaster {
         return group == null ? 0 : group.group();
     }
 
-    // --- time and chance -------------------------------------------------------------------------------------------
+    // --- time and randomness ---
 
     private IntStream running() {
         return IntStream.range(0, swarm.places()).filter(swarm::running);
     }
 
-    /** Lets time pass until so many agents have told what is awaited. Returns false if they do not in time. */
-    private boolean passes(int agents) {
-        long end = swarm.nowNanos() + (long) (PATIENCE_SECONDS * NANOS);
+    /** Advances time until {@code agents} agents have emitted the awaited event. Returns false on timeout. */
+    private boolean awaitEvents(int agents) {
+        long end = swarm.nowNanos() + (long) (TIMEOUT_SECONDS * NANOS);
         while (awaited.count() < agents && swarm.nowNanos() < end) {
             advance();
         }
@@ -182,28 +182,28 @@ public final class Forecaster {
         }
     }
 
-    /** Makes the usual writes of an interval, and lets it pass. */
+    /** Performs the background writes of one interval and advances time by it. */
     private void advance() {
         long before = swarm.nowNanos();
-        while (due >= 1) {
-            due--;
-            String key = "usual-" + (int) (chance() * KEYS);
+        while (writesDue >= 1) {
+            writesDue--;
+            String key = "usual-" + (int) (random() * KEYS);
             swarm.put(any(swarm::running), key.getBytes(StandardCharsets.UTF_8), new byte[VALUE_BYTES]);
         }
         swarm.advance();
-        due += prospect.writesPerSecond() * (swarm.nowNanos() - before) / NANOS;
+        writesDue += spec.writesPerSecond() * (swarm.nowNanos() - before) / NANOS;
     }
 
-    private double chance() {
+    private double random() {
         return SplitMix64.unit(mix(salt, draws++));
     }
 
-    /** Returns a random agent of some kind. There must be one. */
-    private int any(IntPredicate kind) {
+    /** Returns a random matching agent. At least one must exist. */
+    private int any(IntPredicate filter) {
         int index;
         do {
-            index = (int) (chance() * swarm.places());
-        } while (!kind.test(index));
+            index = (int) (random() * swarm.places());
+        } while (!filter.test(index));
         return index;
     }
 }

@@ -8,15 +8,15 @@ import io.murmur.sim.network.Regions;
 import java.util.List;
 
 /**
- * A swarm to look at.
+ * The swarm to forecast.
  *
- * @param agents that run from the start and know each other
- * @param zones that they are spread over, in equal parts
- * @param settings of a real agent
- * @param within how long a datagram takes within a zone
- * @param between how long it takes from one zone to another
- * @param loss the share of datagrams lost, 0..1
- * @param writesPerSecond writes of the whole swarm
+ * @param agents the number of agents, all of which run and know each other from the start
+ * @param zones the number of equally sized zones
+ * @param settings the settings of a real agent
+ * @param within the one-way latency within a zone
+ * @param between the one-way latency between zones
+ * @param loss the fraction of datagrams lost, 0..1
+ * @param writesPerSecond the write rate of the entire swarm
  */
 public record SwarmSpec(
         int agents,
@@ -29,26 +29,26 @@ public record SwarmSpec(
     public SwarmSpec {
         if (agents < 2 || zones < 1 || zones > agents || !(writesPerSecond >= 0)) {
             throw new IllegalArgumentException(
-                    agents + " agents in " + zones + " zones, " + writesPerSecond + " writes a second");
+                    agents + " agents in " + zones + " zones, " + writesPerSecond + " writes per second");
         }
     }
 
-    /** Returns the same with another number of agents. */
+    /** Returns a copy with a different number of agents. */
     public SwarmSpec withAgents(int number) {
         return new SwarmSpec(number, zones, settings, within, between, loss, writesPerSecond);
     }
 
-    /** Returns the same after one of its zones has gone. */
+    /** Returns a copy without one zone and its agents. */
     public SwarmSpec withoutZone() {
         return new SwarmSpec(agents - agents / zones, zones - 1, settings, within, between, loss, writesPerSecond);
     }
 
-    /** Returns the same with so many writes a second. */
+    /** Returns a copy with a different write rate. */
     public SwarmSpec withWrites(double perSecond) {
         return new SwarmSpec(agents, zones, settings, within, between, loss, perSecond);
     }
 
-    /** Returns everything that decides what happens, but the seed. */
+    /** Describes everything that determines the outcome, except the seed. */
     public String subject() {
         return new SwarmSpec(
                         agents,
@@ -61,7 +61,7 @@ public record SwarmSpec(
                 .toString();
     }
 
-    /** Returns how many agents in a row are in one zone. What is left over begins anew with the first zone. */
+    /** Returns the number of consecutive agents per zone. The remainder wraps around to the first zone. */
     private int block() {
         return agents / zones;
     }

@@ -1,7 +1,7 @@
 /**
- * What a swarm would do, in the time of a clock. A {@link io.murmur.sim.forecast.SwarmSpec} describes the swarm, with the settings
- * of a real agent. A {@link io.murmur.sim.forecast.Forecaster} writes, kills and counts, and its
- * {@link io.murmur.sim.forecast.ForecastResult} say how long things took.
+ * Forecasts of a real swarm's timing and traffic. A {@link io.murmur.sim.forecast.SwarmSpec} describes the swarm, using
+ * a real agent's settings. A {@link io.murmur.sim.forecast.Forecaster} writes entries, crashes agents and returns the
+ * measurements as a {@link io.murmur.sim.forecast.ForecastResult}.
  */
 @NullMarked
 package io.murmur.sim.forecast;

@@ -20,36 +20,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Serves a page that shows a run while it goes on, on this machine only. The page gets each change of the picture as a
- * server-sent event. The run never waits for it: what a slow page misses is in its next event.
+ * Serves a live view of a run on the loopback interface. Changes to the picture are streamed as server-sent events. The
+ * run never waits for a client: a slow client gets the accumulated changes in its next event.
  */
 public final class LivePage implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long PAUSE_MILLIS = 100;
-    /** A page has so long to take the last picture. */
-    private static final long FAREWELL_MILLIS = 1_000;
+    /** How long clients have to receive the final picture. */
+    private static final long DRAIN_MILLIS = 1_000;
 
     private static final int OK = 200;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    /** Names of this machine. Another name would be a page of somebody else that reads this one. */
-    private static final Pattern OWN = Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d+)?");
+    /** The accepted Host headers. Rejecting others prevents DNS rebinding. */
+    private static final Pattern LOOPBACK_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d+)?");
 
     private final LivePicture picture = new LivePicture();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch finished = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
 
     /**
-     * Opens the page.
+     * Starts the server.
      *
-     * @param port 0 for any free one
-     * @throws IOException if the port is not free
+     * @param port 0 for any free port
+     * @throws IOException if the port is in use
      */
     public LivePage(int port) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -57,15 +57,15 @@ public final class LivePage implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 
-    /** Returns what must follow the runs. */
+    /** Returns the listener that must be attached to the runs. */
     public RunListener scribe() {
         return picture;
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String host = exchange.getRequestHeaders().getFirst("Host");
-            if (host == null || !OWN.matcher(host).matches()) {
+            if (host == null || !LOOPBACK_HOST.matcher(host).matches()) {
                 exchange.sendResponseHeaders(FORBIDDEN, -1);
                 return;
             }
@@ -89,7 +89,7 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /** Tells a page all changes until the last run is over, and then that it is. */
+    /** Streams changes until the last run finishes, then sends an {@code end} event. */
     private void changes(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
@@ -99,7 +99,7 @@ public final class LivePage implements AutoCloseable {
         byte[] shown = new byte[0];
         boolean ended = false;
         while (!ended) {
-            ended = waited();
+            ended = awaitNextPicture();
             LivePicture.Frame frame = picture.frame();
             boolean fresh = frame.run() != run;
             if (fresh) {
@@ -110,20 +110,20 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /** Waits for the next picture. Returns whether it is the last. */
-    private boolean waited() throws IOException {
+    /** Waits until the next picture is due. Returns whether it is the last. */
+    private boolean awaitNextPicture() throws IOException {
         try {
-            return over.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            return finished.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("the simulator ends", e);
+            throw new IOException("the simulator is shutting down", e);
         }
     }
 
     /**
-     * Tells a page what has changed.
+     * Sends the changes since the previous event.
      *
-     * @param fresh whether the picture is of another run than before, and begins with nothing
+     * @param fresh whether a new run has started, so that the client must clear its picture
      */
     private void event(OutputStream out, String name, boolean fresh, byte[] shown, byte[] now) throws IOException {
         ObjectNode data = MAPPER.valueToTree(picture.status());
@@ -134,13 +134,13 @@ public final class LivePage implements AutoCloseable {
         out.flush();
     }
 
-    /** Tells open pages that all runs are over, and closes the port. */
+    /** Sends the {@code end} event to connected clients and stops the server. */
     @Override
     public void close() {
-        over.countDown();
+        finished.countDown();
         threads.shutdown();
         try {
-            if (!threads.awaitTermination(FAREWELL_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS)) {
                 threads.shutdownNow();
             }
         } catch (InterruptedException e) {

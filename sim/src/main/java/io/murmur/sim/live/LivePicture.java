@@ -7,8 +7,8 @@ import io.murmur.sim.engine.Swarm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pixel for each agent of the run that goes on. It follows one update. When all live agents hold it, the next one that
- * is written takes its place. Threads that look at the picture may see a pixel a little late.
+ * One pixel per agent of the current run. Tracks one update at a time: once all live agents have it, the next write
+ * replaces it. Readers may see slightly stale pixels.
  */
 final class LivePicture implements RunListener {
     static final byte ABSENT = 0;
@@ -24,13 +24,13 @@ final class LivePicture implements RunListener {
     private boolean reachedAll;
     private long holders;
     private long inputs;
-    private long lookedNanos;
+    private long refreshedNanos;
 
     /**
-     * The figures beside the picture.
+     * The statistics shown beside the picture.
      *
-     * @param update its number; 0 before the first
-     * @param inputsPerSecond datagrams, timers and commands that agents work on in a second of real time
+     * @param update the tracked update's sequence number; 0 before the first write
+     * @param inputsPerSecond datagrams, timers and commands processed per second of wall-clock time
      */
     record Status(
             long seed,
@@ -45,12 +45,12 @@ final class LivePicture implements RunListener {
     }
 
     /**
-     * The picture of a run.
+     * The picture of one run.
      *
-     * @param run counts the runs from 1
-     * @param pixels change while the run goes on
+     * @param run the run's number, from 1
+     * @param pixels mutated while the run is in progress
      */
-    @SuppressWarnings("ArrayRecordComponent") // a picture is drawn, never compared
+    @SuppressWarnings("ArrayRecordComponent") // frames are never compared
     record Frame(int run, byte[] pixels) {}
 
     Frame frame() {
@@ -67,9 +67,9 @@ final class LivePicture implements RunListener {
         reachedAll = false;
         holders = 0;
         inputs = 0;
-        lookedNanos = System.nanoTime();
+        refreshedNanos = System.nanoTime();
         byte[] fresh = new byte[swarm.places()];
-        status = look(swarm, fresh);
+        status = refresh(swarm, fresh);
         frame = new Frame(frame.run + 1, fresh);
     }
 
@@ -107,11 +107,11 @@ final class LivePicture implements RunListener {
 
     @Override
     public void passed(Swarm swarm) {
-        status = look(swarm, frame.pixels);
+        status = refresh(swarm, frame.pixels);
     }
 
-    /** Marks the agents that run and those that stopped, and returns the figures. */
-    private Status look(Swarm swarm, byte[] all) {
+    /** Marks running and stopped agents, and returns the statistics. */
+    private Status refresh(Swarm swarm, byte[] all) {
         int live = 0;
         int stopped = 0;
         for (int agent = 0; agent < all.length; agent++) {
@@ -135,7 +135,7 @@ final class LivePicture implements RunListener {
                 rate(swarm.figures().inputs()));
     }
 
-    /** Returns the pixel of an agent that has started. It may have kept the update. */
+    /** Returns the pixel of an agent that just started. It may have restored the update from disk. */
     private byte started(Swarm swarm, int index) {
         WrittenUpdate update = shown;
         Agent agent = swarm.agent(index);
@@ -144,9 +144,9 @@ final class LivePicture implements RunListener {
 
     private double rate(long now) {
         long nanos = System.nanoTime();
-        double rate = (now - inputs) * NANOS / Math.max(1, nanos - lookedNanos);
+        double rate = (now - inputs) * NANOS / Math.max(1, nanos - refreshedNanos);
         inputs = now;
-        lookedNanos = nanos;
+        refreshedNanos = nanos;
         return rate;
     }
 }

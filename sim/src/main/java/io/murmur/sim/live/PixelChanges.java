@@ -3,9 +3,8 @@ package io.murmur.sim.live;
 import java.io.ByteArrayOutputStream;
 
 /**
- * The difference between two pictures of a swarm, with a byte for each agent. It is a list of runs of equal pixels:
- * agents to skip, agents to change, and their new value. The numbers have seven bits a byte, the lowest first, and the
- * highest bit of a byte says that another one follows.
+ * Encodes the difference between two pictures that have one byte per agent. The encoding is a sequence of runs: the
+ * number of agents to skip, the number to change, and their new value. Numbers are unsigned LEB128 varints.
  */
 final class PixelChanges {
     private static final int MORE = 0x80;
@@ -13,7 +12,7 @@ final class PixelChanges {
 
     private PixelChanges() {}
 
-    /** Returns how to come from one picture to another, and changes the first into the second. */
+    /** Returns the changes from {@code shown} to {@code now}, and applies them to {@code shown}. */
     static byte[] take(byte[] shown, byte[] now) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int written = 0;
@@ -24,12 +23,12 @@ final class PixelChanges {
                 at++;
                 continue;
             }
-            int begin = at;
+            int start = at;
             while (at < now.length && now[at] == value && shown[at] != value) {
                 shown[at++] = value;
             }
-            number(out, begin - written);
-            number(out, at - begin);
+            number(out, start - written);
+            number(out, at - start);
             out.write(value);
             written = at;
         }

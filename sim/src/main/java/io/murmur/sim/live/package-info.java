@@ -1,4 +1,4 @@
-/** A page that shows a run while it goes on. */
+/** A live view of a run in the browser. */
 @NullMarked
 package io.murmur.sim.live;
 

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints what a scenario is about, what went wrong, and how the swarm got over it. */
+/** Prints a scenario's summary, its faults and the recovery time of each. */
 final class AftermathTable {
     private static final int WIDTH = 110;
     /** A scenario may repeat a fault a thousand times. */
@@ -20,7 +20,7 @@ final class AftermathTable {
         this.out = out;
     }
 
-    /** Prints the scenario's own words, if it has any. */
+    /** Prints the scenario's summary, if it has one. */
     void summary(Aftermath aftermath) {
         StringBuilder line = new StringBuilder();
         for (String word : aftermath.summary().strip().split("\\s+", -1)) {
@@ -36,7 +36,7 @@ final class AftermathTable {
         }
     }
 
-    /** Prints each fault with the time that the swarm took to get over it, and the writes that were lost. */
+    /** Prints each fault with its recovery time, and the number of lost writes. */
     void incidents(Result result) {
         List<Incident> all = result.aftermath().incidents();
         if (all.isEmpty()) {
@@ -54,7 +54,7 @@ final class AftermathTable {
             out.println("  and " + (incidents.size() - LINES_MAX) + " more");
         }
         if (incidents.size() < all.size()) {
-            out.println("  " + FaultWords.many(all.size() - incidents.size(), "fault") + " hit no agent");
+            out.println("  " + FaultWords.many(all.size() - incidents.size(), "fault") + " affected no agent");
         }
         out.printf(
                 Locale.ROOT,
@@ -64,7 +64,7 @@ final class AftermathTable {
         if (result.aftermath().lies() > 0) {
             out.printf(
                     Locale.ROOT,
-                    "  lies told: %,d; entries, claims and messages refused for them: %,d%n",
+                    "  Byzantine actions: %,d; entries, claims and messages rejected as a result: %,d%n",
                     result.aftermath().lies(),
                     result.aftermath().refused());
         }
@@ -75,10 +75,10 @@ final class AftermathTable {
         String recovered = rounds < 0
                 ? rounds == Incident.NOT_MEASURED
                         ? "not measured; add recoveredWithinRounds"
-                        : "not over it by roundsMax"
+                        : "not recovered by roundsMax"
                 : String.format(
                         Locale.ROOT,
-                        "over it after %d round%s, %.1f s",
+                        "recovered after %d round%s, %.1f s",
                         rounds,
                         rounds == 1 ? "" : "s",
                         rounds * seconds);

@@ -4,7 +4,7 @@ import io.murmur.sim.run.Progress;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** A progress bar. It grows with the share of agents that hold the update, and disappears when the run is over. */
+/** A progress bar that shows the fraction of agents that have the update. */
 public final class Bar implements Progress {
     private static final int WIDTH = 40;
     private static final String CLEAR = "\r\u001b[K";
@@ -30,7 +30,7 @@ public final class Bar implements Progress {
         out.flush();
     }
 
-    /** Removes the bar. */
+    /** Erases the bar. */
     public void close() {
         out.print(CLEAR);
         out.flush();

@@ -6,16 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A figure over several seeds.
+ * The distribution of a value over several seeds.
  *
- * @param runs that have this figure
- * @param p99 the least value that at least 99 % of the runs do not exceed
+ * @param runs the number of runs that produced a value
+ * @param p99 the 99th percentile, by nearest rank
  */
 public record Distribution(int runs, double mean, long p99, long max) {
-    /**
-     * Returns the rounds until all agents held the update. Runs that did not get there do not count. Returns null if no
-     * run did.
-     */
+    /** Returns the distribution of rounds to reach all agents, over the runs that did; null if none did. */
     public static @Nullable Distribution ofRounds(List<Result> results) {
         long[] rounds = results.stream()
                 .mapToLong(result -> result.rounds().p100())

@@ -5,18 +5,18 @@ import io.murmur.sim.scenario.Fault;
 import java.util.List;
 import java.util.Locale;
 
-/** Says in words what went wrong in a run. */
+/** Human-readable descriptions of faults. */
 final class FaultWords {
     private FaultWords() {}
 
-    /** Returns when a fault happened. */
+    /** Returns the rounds in which a fault was active. */
     static String when(Fault fault) {
         return fault.to() - fault.from() > 1
                 ? "rounds " + fault.from() + " to " + (fault.to() - 1)
                 : "round " + fault.from();
     }
 
-    /** Returns what happened, to how many agents, and where. */
+    /** Returns what happened, to how many agents, and where. The text is also a value in the JSON result. */
     static String what(Incident incident) {
         int hit = incident.agents();
         List<String> regions = incident.fault().regions();

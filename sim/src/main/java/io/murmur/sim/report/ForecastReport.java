@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Tells what some swarms would do, side by side. */
+/** Reports the forecasts of several swarms side by side. */
 public final class ForecastReport {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-    /** Figures that differ by less are called alike. */
-    private static final double ALIKE = 0.1;
+    /** Values whose relative difference is below this are reported as about the same. */
+    private static final double TOLERANCE = 0.1;
 
     private static final int SECOND_MILLIS = 1_000;
 
@@ -31,15 +31,15 @@ public final class ForecastReport {
     /** Negative unless the user interrupted. */
     private int finishedRuns = -1;
 
-    /** One swarm. */
-    private record Column(String name, SwarmSpec prospect, ForecastResult outlook) {}
+    /** One swarm and its forecast. */
+    private record Column(String name, SwarmSpec spec, ForecastResult result) {}
 
     /**
-     * Makes a report without swarms.
+     * Creates an empty report.
      *
-     * @param source where the agents' settings are from
-     * @param seed of the first run of each swarm
-     * @param leftOut settings that were given and have no effect
+     * @param source the file or URL that the settings came from
+     * @param seed the first seed of each swarm
+     * @param leftOut the configured settings that have no effect
      */
     public ForecastReport(String source, long seed, int runs, List<String> leftOut) {
         this.source = source;
@@ -48,87 +48,87 @@ public final class ForecastReport {
         this.leftOut = leftOut;
     }
 
-    /** Notes that the user interrupted the runs after so many. */
+    /** Records that the user interrupted the forecast after {@code finished} runs. */
     public void interrupted(int finished) {
         finishedRuns = finished;
     }
 
     /** Adds a swarm. */
-    public void add(String name, SwarmSpec prospect, ForecastResult outlook) {
-        columns.add(new Column(name, prospect, outlook));
+    public void add(String name, SwarmSpec spec, ForecastResult result) {
+        columns.add(new Column(name, spec, result));
     }
 
-    /** Prints the report for a person. */
+    /** Prints the human-readable report. */
     public void print(PrintWriter out) {
         out.printf("Agents with the settings of %s, simulated with %s%n", source, ReplayLine.seeds(runs, seed));
         if (!leftOut.isEmpty()) {
-            out.println("Left out, because they change nothing here: " + String.join(", ", leftOut));
+            out.println("Ignored settings (no effect on the simulation): " + String.join(", ", leftOut));
         }
         out.println();
         row(out, "", Column::name);
-        row(out, "agents", column -> whole(column.prospect().agents()));
-        row(out, "zones", column -> whole(column.prospect().zones()));
-        if (columns.stream().anyMatch(column -> column.prospect().writesPerSecond() > 0)) {
+        row(out, "agents", column -> whole(column.spec().agents()));
+        row(out, "zones", column -> whole(column.spec().zones()));
+        if (columns.stream().anyMatch(column -> column.spec().writesPerSecond() > 0)) {
             row(
                     out,
-                    "writes a second",
-                    column -> number(List.of(column.prospect().writesPerSecond())));
+                    "writes per second",
+                    column -> number(List.of(column.spec().writesPerSecond())));
         }
-        row(out, "a write is on all after", column -> time(column.outlook().updateMillis()));
+        row(out, "write reaches all agents", column -> time(column.result().updateMillis()));
         row(
                 out,
-                columns.stream().anyMatch(column -> column.prospect().settings().hierarchy() != null)
-                        ? "a death is known to its group"
-                        : "a death is known to all after",
-                column -> time(column.outlook().deathMillis()));
-        if (columns.stream().anyMatch(column -> !column.outlook().leaderMillis().isEmpty())) {
+                columns.stream().anyMatch(column -> column.spec().settings().hierarchy() != null)
+                        ? "failure detected by its group"
+                        : "failure detected by all agents",
+                column -> time(column.result().deathMillis()));
+        if (columns.stream().anyMatch(column -> !column.result().leaderMillis().isEmpty())) {
             row(
                     out,
-                    "another leader acts after",
-                    column -> time(column.outlook().leaderMillis()));
+                    "leader failover",
+                    column -> time(column.result().leaderMillis()));
         }
         row(
                 out,
-                "datagrams a second of an agent",
-                column -> number(column.outlook().datagramsPerSecond()));
+                "datagrams/s per agent",
+                column -> number(column.result().datagramsPerSecond()));
         row(
                 out,
-                "bytes a second of an agent",
-                column -> whole(ForecastResult.median(column.outlook().bytesPerSecond())));
+                "bytes/s per agent",
+                column -> whole(ForecastResult.median(column.result().bytesPerSecond())));
         out.println();
         out.println("Times are medians.");
-        columns.stream().skip(1).forEach(column -> out.println(words(column, columns.getFirst())));
+        columns.stream().skip(1).forEach(column -> out.println(comparison(column, columns.getFirst())));
         out.flush();
     }
 
-    /** Says in words how a swarm differs from the first one. */
-    private static String words(Column column, Column first) {
+    /** Compares a swarm with the first one in a sentence. */
+    private static String comparison(Column column, Column first) {
         return String.format(
-                "With %s, a write takes %s, a death is known after %s, and an agent sends %s.",
-                column.prospect().agents() == first.prospect().agents()
+                "With %s, a write takes %s, failure detection takes %s, and an agent sends %s.",
+                column.spec().agents() == first.spec().agents()
                         ? String.format(
                                 Locale.ROOT,
-                                "%.1f writes a second",
-                                column.prospect().writesPerSecond())
+                                "%.1f writes per second",
+                                column.spec().writesPerSecond())
                         : String.format(
-                                Locale.ROOT, "%,d agents", column.prospect().agents()),
+                                Locale.ROOT, "%,d agents", column.spec().agents()),
                 times(column, first, ForecastResult::updateMillis, "as long"),
-                times(column, first, ForecastResult::deathMillis, "the time"),
+                times(column, first, ForecastResult::deathMillis, "as long"),
                 times(column, first, ForecastResult::datagramsPerSecond, "as much"));
     }
 
     private static String times(
             Column column, Column first, Function<ForecastResult, List<Double>> figure, String what) {
-        double ratio = ForecastResult.median(figure.apply(column.outlook()))
-                / ForecastResult.median(figure.apply(first.outlook()));
+        double ratio = ForecastResult.median(figure.apply(column.result()))
+                / ForecastResult.median(figure.apply(first.result()));
         if (Double.isNaN(ratio)) {
-            return "a time that was not measured";
+            return "an unknown time";
         }
         if (!Double.isFinite(ratio)) {
             return "forever";
         }
-        return Math.abs(ratio - 1) < ALIKE
-                ? "about " + (what.equals("the time") ? "the same time" : what)
+        return Math.abs(ratio - 1) < TOLERANCE
+                ? "about " + what
                 : String.format(Locale.ROOT, "%.1f times %s", ratio, what);
     }
 
@@ -158,7 +158,7 @@ public final class ForecastReport {
                         : String.format(Locale.ROOT, "%.2f s", median / SECOND_MILLIS);
     }
 
-    /** Writes the report for a program. */
+    /** Writes the report as JSON. */
     public void write(Path file) throws IOException {
         ObjectNode node = MAPPER.createObjectNode();
         node.put("like", source);
@@ -173,20 +173,20 @@ public final class ForecastReport {
         for (Column column : columns) {
             ObjectNode swarm = swarms.addObject();
             swarm.put("name", column.name());
-            swarm.put("agents", column.prospect().agents());
-            swarm.put("zones", column.prospect().zones());
-            swarm.put("loss", column.prospect().loss());
-            swarm.put("writesPerSecond", column.prospect().writesPerSecond());
-            put(swarm, "updateMillis", column.outlook().updateMillis());
-            put(swarm, "deathMillis", column.outlook().deathMillis());
-            put(swarm, "leaderMillis", column.outlook().leaderMillis());
-            put(swarm, "datagramsPerSecond", column.outlook().datagramsPerSecond());
-            put(swarm, "bytesPerSecond", column.outlook().bytesPerSecond());
+            swarm.put("agents", column.spec().agents());
+            swarm.put("zones", column.spec().zones());
+            swarm.put("loss", column.spec().loss());
+            swarm.put("writesPerSecond", column.spec().writesPerSecond());
+            put(swarm, "updateMillis", column.result().updateMillis());
+            put(swarm, "deathMillis", column.result().deathMillis());
+            put(swarm, "leaderMillis", column.result().leaderMillis());
+            put(swarm, "datagramsPerSecond", column.result().datagramsPerSecond());
+            put(swarm, "bytesPerSecond", column.result().bytesPerSecond());
         }
         MAPPER.writeValue(file.toFile(), node);
     }
 
-    /** Writes all values in the order in which they were measured. What never happened is null. */
+    /** Writes the values in the order of measurement, with null for a timeout. */
     private static void put(ObjectNode swarm, String name, List<Double> values) {
         ArrayNode array = swarm.putArray(name);
         values.forEach(value -> {

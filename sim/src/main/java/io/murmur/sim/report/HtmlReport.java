@@ -19,32 +19,31 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes runs as one page for people. It holds all that it needs, so it opens anywhere. */
+/** Writes the results as a self-contained HTML page. */
 public final class HtmlReport {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    /** The charting library, as its WebJar has it. */
+    /** The path of the charting library in its WebJar. */
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
 
-    private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)}}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
 
-    private final RunRequest asked;
+    private final RunRequest request;
     private final List<Result> results = new ArrayList<>();
     private final List<Curve> curves = new ArrayList<>();
     private int chosen = -1;
     private RunStory.Details details = RunStory.Details.NONE;
 
-    /** Makes a report without runs. */
-    public HtmlReport(RunRequest asked) {
-        this.asked = asked;
+    public HtmlReport(RunRequest request) {
+        this.request = request;
     }
 
-    /** Adds a run. The report tells the details of one run: the slowest of those that failed, or of all. */
-    public void add(Result result, RunStory story) {
+    /** Adds a run. Details are kept for one run only: the slowest failed run, or else the slowest run. */
+    public void add(Result result, RunStory recording) {
         results.add(result);
-        curves.addAll(story.curves());
+        curves.addAll(recording.curves());
         if (chosen < 0 || isWorse(result, results.get(chosen))) {
             chosen = results.size() - 1;
-            details = story.details();
+            details = recording.details();
         }
     }
 
@@ -53,8 +52,8 @@ public final class HtmlReport {
             return other.passed();
         }
         long rounds = one.rounds().p100();
-        long least = other.rounds().p100();
-        return least >= 0 && (rounds < 0 || rounds > least);
+        long otherRounds = other.rounds().p100();
+        return otherRounds >= 0 && (rounds < 0 || rounds > otherRounds);
     }
 
     /** Writes the page. */
@@ -65,21 +64,21 @@ public final class HtmlReport {
                 "charts", text(UPLOT + "dist/uPlot.iife.min.js"),
                 "data", data().replace("<", "\\u003c"),
                 "script", text("/report/report.js"));
-        String page = PLACE.matcher(text("/report/report.html"))
-                .replaceAll(place -> Matcher.quoteReplacement(parts.getOrDefault(place.group(1), "")));
+        String page = PLACEHOLDER.matcher(text("/report/report.html"))
+                .replaceAll(placeholder -> Matcher.quoteReplacement(parts.getOrDefault(placeholder.group(1), "")));
         Files.writeString(file, page);
     }
 
     private String data() throws IOException {
         ObjectNode data = MAPPER.createObjectNode();
         data.put("version", Build.VERSION);
-        data.put("asked", asked.runs());
-        data.put("command", asked.command(results.get(chosen).options().seed()));
-        data.put("scenarioText", asked.text());
-        data.set("settings", SettingsTree.of(asked.scenario()));
+        data.put("asked", request.runs());
+        data.put("command", request.command(results.get(chosen).options().seed()));
+        data.put("scenarioText", request.text());
+        data.set("settings", SettingsTree.of(request.scenario()));
         ArrayNode runs = data.putArray("runs");
         results.forEach(result -> runs.add(JsonResults.object(result).without("tracing")));
-        data.set("spread", MAPPER.valueToTree(SpreadPicture.of(asked.scenario(), curves)));
+        data.set("spread", MAPPER.valueToTree(SpreadPicture.of(request.scenario(), curves)));
         data.put("chosen", chosen);
         data.set("details", MAPPER.valueToTree(details));
         return MAPPER.writeValueAsString(data);

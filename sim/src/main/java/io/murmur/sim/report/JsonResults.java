@@ -25,9 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes results as JSON. One run is one object. Several runs are an object with each of them and their distribution.
- */
+/** Writes results as JSON: an object for one run, or an object with a {@code runs} array and summary statistics. */
 public final class JsonResults {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
     private static final String SEED = "seed";
@@ -40,24 +38,24 @@ public final class JsonResults {
     /**
      * Writes results to a file.
      *
-     * @param asked for these results; if it asked for more runs, they were interrupted
+     * @param request if it specifies more runs than there are results, the output is marked as interrupted
      * @throws IOException if the file cannot be written
      */
-    public static void write(List<Result> results, RunRequest asked, Path file) throws IOException {
-        ObjectNode node = asked.runs() == 1 ? object(results.getFirst()) : distribution(results);
-        if (results.size() < asked.runs()) {
+    public static void write(List<Result> results, RunRequest request, Path file) throws IOException {
+        ObjectNode node = request.runs() == 1 ? object(results.getFirst()) : distribution(results);
+        if (results.size() < request.runs()) {
             node.put("interruptedAfterRuns", results.size());
         }
         node.put("version", Build.VERSION);
-        node.set(GIVEN, MAPPER.valueToTree(asked.given()));
-        node.put("scenarioText", asked.text());
-        node.set("settings", SettingsTree.of(asked.scenario()));
-        node.set("agentSettings", SettingsTree.of(asked.scenario().settings()));
-        node.set("treeSettings", SettingsTree.of(asked.scenario().hierarchy()));
+        node.set(GIVEN, MAPPER.valueToTree(request.given()));
+        node.put("scenarioText", request.text());
+        node.set("settings", SettingsTree.of(request.scenario()));
+        node.set("agentSettings", SettingsTree.of(request.scenario().settings()));
+        node.set("treeSettings", SettingsTree.of(request.scenario().hierarchy()));
         MAPPER.writeValue(file.toFile(), node);
     }
 
-    /** Writes the results of the abstract model: the rounds of each run, from the first seed on. */
+    /** Writes the results of the abstract model: the rounds of each run, in seed order. */
     public static void write(Scenario scenario, int contacts, long seed, long[] rounds, Path file) throws IOException {
         ObjectNode node = MAPPER.createObjectNode();
         node.put("model", "rumor");
@@ -75,20 +73,20 @@ public final class JsonResults {
     }
 
     /**
-     * What it takes to repeat a run.
+     * The inputs needed to repeat a run.
      *
-     * @param given the options of the run, as they were given
-     * @param agents the number that was asked for, or null
+     * @param given the options as given on the command line
+     * @param agents the value of {@code --agents}, or null
      */
     public record Origin(
             Map<String, String> given, @Nullable Integer agents, long seed, String runHash) {}
 
     /**
-     * Reads how to repeat a run from a file that {@link #write} wrote.
+     * Reads the inputs of a run from a file written by {@link #write}.
      *
-     * @param seed names one of several runs; null for the first
+     * @param seed selects one of several runs; null for the first
      * @throws IOException if the file cannot be read
-     * @throws IllegalArgumentException if it is no result, or has none with that seed
+     * @throws IllegalArgumentException if the file is not a result or has no run with that seed
      */
     public static Origin origin(Path file, @Nullable Long seed) throws IOException {
         JsonNode node = MAPPER.readTree(file.toFile());

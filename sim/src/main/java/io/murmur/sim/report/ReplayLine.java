@@ -1,6 +1,6 @@
 package io.murmur.sim.report;
 
-/** Writes what a user needs to repeat a run: the command, its words and its seeds. */
+/** Formats the parts of a command line that repeats a run. */
 public final class ReplayLine {
     private ReplayLine() {}
 
@@ -9,12 +9,12 @@ public final class ReplayLine {
         return System.getProperty("murmur.root") == null ? "murmur sim" : "./murmur sim";
     }
 
-    /** Names the seeds of some runs. */
+    /** Describes a range of consecutive seeds. */
     public static String seeds(int runs, long first) {
-        return runs == 1 ? "seed " + first : runs + " seeds from " + first + " on";
+        return runs == 1 ? "seed " + first : runs + " seeds starting at " + first;
     }
 
-    /** Returns a word of a command line, in quotes if a shell would take it for something else. */
+    /** Quotes an argument for the shell if necessary. */
     public static String quoted(String word) {
         return word.matches("[\\w./:,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }

@@ -13,17 +13,14 @@ import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Prints results for a person. A figure stands beside one to compare it with, if there is any. */
+/** Prints human-readable results, with a reference value beside each figure that has one. */
 public final class ResultTable {
-    private static final int TUNED = 3;
+    private static final int TUNED_FANOUT = 3;
 
-    /**
-     * The least number of agents for which the heap per agent is shown. In a smaller swarm most of the heap belongs to
-     * the JVM.
-     */
-    private static final int WEIGHED = 10_000;
+    /** Heap per agent is shown only from this size on. In smaller swarms the JVM's own heap use dominates. */
+    private static final int HEAP_AGENTS_MIN = 10_000;
 
-    private static final int VERDICTS = 3;
+    private static final int VERDICTS_MAX = 3;
 
     private final PrintWriter out;
 
@@ -39,29 +36,29 @@ public final class ResultTable {
         if (wrote) {
             spread(result);
         }
-        row("datagrams sent by an agent", number(result.datagramsPerAgent()), "");
+        row("datagrams sent per agent", number(result.datagramsPerAgent()), "");
         if (wrote) {
-            row("entries received by an agent", number(result.payloadsPerAgent()), "1 for each update is the least");
+            row("entries received per agent", number(result.payloadsPerAgent()), "minimum: 1 per update");
         }
         if (result.costs() != null) {
             print(result.costs(), wrote);
         }
         if (result.growth() != null) {
-            print("rounds until all groups are led", result.growth().groups());
-            print("rounds until all are one tree", result.growth().tree());
+            print("rounds to elect all group leaders", result.growth().groups());
+            print("rounds to form one tree", result.growth().tree());
         }
-        row("bytes sent by an agent", whole(result.bytesPerAgent()), "");
-        if (result.heapBytesPerAgent() > 0 && result.agents() >= WEIGHED) {
-            String mail = whole(result.mailBytesPerAgent()) + " more for datagrams under way, at most";
-            row("bytes of memory for an agent", whole(result.heapBytesPerAgent()), mail);
+        row("bytes sent per agent", whole(result.bytesPerAgent()), "");
+        if (result.heapBytesPerAgent() > 0 && result.agents() >= HEAP_AGENTS_MIN) {
+            String mail = "plus up to " + whole(result.mailBytesPerAgent()) + " for datagrams in flight";
+            row("heap bytes per agent", whole(result.heapBytesPerAgent()), mail);
         }
         row(
-                "inputs of all agents",
+                "inputs processed",
                 whole((double) result.events()),
                 whole(result.cpuNanosPerEvent()) + " ns of CPU each");
         row("simulated time", seconds(result.swarmSeconds()), "");
-        row("real time", seconds(result.wallSeconds()), seconds(result.totalSeconds()) + " with preparing the swarm");
-        row("run hash", JsonResults.hash(result.runHash()), "the same for the same run, on any number of threads");
+        row("wall-clock time", seconds(result.wallSeconds()), seconds(result.totalSeconds()) + " including setup");
+        row("run hash", JsonResults.hash(result.runHash()), "independent of the number of threads");
         new TracingTable(out).print(result.tracing(), result.swarmSeconds());
         new AftermathTable(out).incidents(result);
         out.println();
@@ -69,26 +66,26 @@ public final class ResultTable {
         out.flush();
     }
 
-    /** Without a write there is nothing to hold, and "never" would read as a failure. */
+    /** Without a write there is no spread to report, and "never" would read as a failure. */
     private static boolean wrote(Result result) {
         return result.aftermath().written() > 0;
     }
 
     private void spread(Result result) {
-        row("rounds until half of them hold it", rounds(result.rounds().p50()), "");
-        row("rounds until 99 % hold it", rounds(result.rounds().p99()), "");
-        row("rounds until 99.99 % hold it", rounds(result.rounds().p9999()), "");
-        row("rounds until all hold it", rounds(result.rounds().p100()), theory(result));
+        row("rounds to reach 50 % of agents", rounds(result.rounds().p50()), "");
+        row("rounds to reach 99 %", rounds(result.rounds().p99()), "");
+        row("rounds to reach 99.99 %", rounds(result.rounds().p9999()), "");
+        row("rounds to reach all agents", rounds(result.rounds().p100()), theory(result));
         if (hasTime(result)) {
             String which = result.updates().count() > 1 ? "the slowest update" : "";
-            row("time until all hold it", millis((double) result.updates().maxNanos()), which);
+            row("time to reach all agents", millis((double) result.updates().maxNanos()), which);
         }
         if (result.updates().count() > 1) {
             print(result.updates());
         }
     }
 
-    /** In lock-step only rounds count. */
+    /** In lockstep timing only rounds are meaningful. */
     private static boolean hasTime(Result result) {
         return result.timing() != TimingKind.LOCKSTEP && result.rounds().p100() >= 0;
     }
@@ -98,7 +95,7 @@ public final class ResultTable {
                 Locale.ROOT,
                 "%s: %s%s, %s, %s, loss %s, %s, %s",
                 result.scenario(),
-                counted(result.agents(), "agent"),
+                FaultWords.many(result.agents(), "agent"),
                 result.places() > result.agents()
                         ? String.format(Locale.ROOT, " at first, up to %,d later", result.places())
                         : "",
@@ -106,14 +103,14 @@ public final class ResultTable {
                 result.timing().name().toLowerCase(Locale.ROOT),
                 Percent.of(result.loss()),
                 seeds,
-                counted(result.options().threads(), "thread")));
+                FaultWords.many(result.options().threads(), "thread")));
         out.println();
     }
 
     private void print(Updates updates) {
         String held = updates.held() < updates.count() ? "only " + whole(updates.held()) + " reached all agents" : "";
         row("updates", whole(updates.count()), held);
-        row("rounds of an update, median", rounds(updates.p50()), "");
+        row("rounds per update, median", rounds(updates.p50()), "");
         row("rounds, 99th percentile", rounds(updates.p99()), "");
         row("rounds, worst", rounds(updates.max()), "");
     }
@@ -121,24 +118,24 @@ public final class ResultTable {
     private void print(Costs costs, boolean wrote) {
         if (wrote) {
             boolean fellQuiet = costs.roundsUntilQuiet() >= 0;
-            String quiet = fellQuiet ? "no agent offers or resends it any more" : "the run ended before";
+            String quiet = fellQuiet ? "no agent offers or resends it any more" : "the run ended first";
             row("rounds until quiet", rounds(costs.roundsUntilQuiet()), quiet);
-            row("datagrams of an agent until then", number(costs.datagramsPerAgentUntilQuiet()), "");
-            row("entries received until then", number(costs.payloadsPerAgentUntilQuiet()), "");
+            row("datagrams per agent until quiet", number(costs.datagramsPerAgentUntilQuiet()), "");
+            row("entries received until quiet", number(costs.payloadsPerAgentUntilQuiet()), "");
         }
-        row("most datagrams in a round", Integer.toString(costs.datagramsMost()), "of any agent in any round");
-        row("most of them with entries", Integer.toString(costs.payloadsMost()), "");
-        row("datagrams withheld", Long.toString(costs.throttled()), "by agents that had sent all they may");
+        row("peak datagrams per round", Integer.toString(costs.datagramsMost()), "sent by one agent");
+        row("peak datagrams with entries", Integer.toString(costs.payloadsMost()), "");
+        row("datagrams throttled", Long.toString(costs.throttled()), "by agents at their send limit");
     }
 
     private void print(String what, Growth.Landmark landmark) {
-        String beside = String.format(
+        String note = String.format(
                 Locale.ROOT,
                 "after the last join; %.1f datagrams, %.0f us of CPU per agent, %.1f s by then",
                 landmark.datagramsPerAgent(),
                 landmark.cpuMicrosPerAgent(),
                 landmark.wallSeconds());
-        row(what, rounds(landmark.rounds()), landmark.rounds() < 0 ? "" : beside);
+        row(what, rounds(landmark.rounds()), landmark.rounds() < 0 ? "" : note);
     }
 
     private void verdict(Result result) {
@@ -159,45 +156,45 @@ public final class ResultTable {
             row("runs that reached all agents", whole(rounds == null ? 0 : rounds.runs()), "of " + results.size());
         }
         if (rounds != null) {
-            row("rounds until all hold it, mean", number(rounds.mean()), theory(first));
-            row("rounds, 99th percentile", rounds(rounds.p99()), rounds.runs() < 100 ? "the worst of so few runs" : "");
+            row("rounds to reach all agents, mean", number(rounds.mean()), theory(first));
+            row("rounds, 99th percentile", rounds(rounds.p99()), rounds.runs() < 100 ? "equals the worst below 100 runs" : "");
             row("rounds, worst", rounds(rounds.max()), "");
         }
         List<Result> timed = results.stream().filter(ResultTable::hasTime).toList();
         if (!timed.isEmpty()) {
             row(
-                    "time until all hold it, mean",
+                    "time to reach all agents, mean",
                     millis(mean(timed, run -> (double) run.updates().maxNanos())),
                     "");
         }
-        row("datagrams sent by an agent, mean", number(mean(results, Result::datagramsPerAgent)), "");
-        row("entries received by an agent", number(mean(results, Result::payloadsPerAgent)), "");
+        row("datagrams sent per agent, mean", number(mean(results, Result::datagramsPerAgent)), "");
+        row("entries received per agent", number(mean(results, Result::payloadsPerAgent)), "");
         if (first.costs() != null) {
             costs(results.stream().map(Result::costs).filter(Objects::nonNull).toList());
         }
         out.println();
         List<Result> failed =
                 results.stream().filter(result -> !result.passed()).toList();
-        failed.stream().limit(VERDICTS).forEach(this::verdict);
+        failed.stream().limit(VERDICTS_MAX).forEach(this::verdict);
         if (failed.isEmpty()) {
             out.println("Every invariant and expectation held in every run.");
-        } else if (failed.size() > VERDICTS) {
+        } else if (failed.size() > VERDICTS_MAX) {
             String seeds = failed.stream()
-                    .skip(VERDICTS)
+                    .skip(VERDICTS_MAX)
                     .map(result -> Long.toString(result.options().seed()))
                     .collect(Collectors.joining(", "));
-            out.println("VIOLATED with " + counted(failed.size() - VERDICTS, "more seed") + ": " + seeds);
+            out.println("VIOLATED with " + FaultWords.many(failed.size() - VERDICTS_MAX, "more seed") + ": " + seeds);
         }
         out.flush();
     }
 
     private void costs(List<Costs> all) {
-        row("datagrams of an agent until quiet", number(mean(all, Costs::datagramsPerAgentUntilQuiet)), "");
+        row("datagrams per agent until quiet", number(mean(all, Costs::datagramsPerAgentUntilQuiet)), "");
         row("entries received until quiet", number(mean(all, Costs::payloadsPerAgentUntilQuiet)), "");
         int most = all.stream().mapToInt(Costs::datagramsMost).max().orElseThrow();
         int carrying = all.stream().mapToInt(Costs::payloadsMost).max().orElseThrow();
-        row("most datagrams in a round", Integer.toString(most), "of any agent in any round");
-        row("most of them with entries", Integer.toString(carrying), "");
+        row("peak datagrams per round", Integer.toString(most), "sent by one agent");
+        row("peak datagrams with entries", Integer.toString(carrying), "");
     }
 
     private static <T> double mean(List<T> all, ToDoubleFunction<T> figure) {
@@ -205,13 +202,13 @@ public final class ResultTable {
     }
 
     private static String swarm(Result result) {
-        String contacts = result.fanout() == 0 ? "contacts tuned by agents" : result.fanout() + " contacts a round";
+        String contacts = result.fanout() == 0 ? "adaptive fanout" : "fanout " + result.fanout();
         return result.costs() == null ? contacts : "a tree of groups";
     }
 
     /**
-     * Returns what to expect. With latencies an update travels several hops in one round, and no theory says how many.
-     * Nor is there one for a swarm that grows.
+     * Returns the theoretical number of rounds. There is none for a growing swarm, or for network timing, in which an
+     * update travels several hops per round.
      */
     private static String theory(Result result) {
         if (result.timing() != TimingKind.LOCKSTEP || result.places() > result.agents()) {
@@ -220,14 +217,14 @@ public final class ResultTable {
         if (result.costs() != null) {
             int payloads = result.costs().payloadsMax();
             int least = Theory.tellingRoundsLeast(result.agents(), payloads);
-            return "at least " + least + " with " + payloads + " entries sent a round";
+            return "at least " + least + " with " + payloads + " entries sent per round";
         }
-        int fanout = result.fanout() == 0 ? TUNED : result.fanout();
-        return String.format(Locale.ROOT, "theory says %.1f without loss", Theory.rounds(result.agents(), fanout));
+        int fanout = result.fanout() == 0 ? TUNED_FANOUT : result.fanout();
+        return String.format(Locale.ROOT, "theory: %.1f without loss", Theory.rounds(result.agents(), fanout));
     }
 
-    private void row(String name, String value, String beside) {
-        line(String.format(Locale.ROOT, "  %-34s %16s   %s", name, value, beside));
+    private void row(String name, String value, String note) {
+        line(String.format(Locale.ROOT, "  %-34s %16s   %s", name, value, note));
     }
 
     private void line(String text) {
@@ -238,9 +235,7 @@ public final class ResultTable {
         return rounds < 0 ? "never" : Long.toString(rounds);
     }
 
-    private static String counted(int count, String thing) {
-        return whole(count) + " " + thing + (count == 1 ? "" : "s");
-    }
+    
 
     private static String whole(double value) {
         return String.format(Locale.ROOT, "%,.0f", value);

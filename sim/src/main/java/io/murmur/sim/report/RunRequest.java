@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was asked for.
+ * The runs that the user requested.
  *
- * @param scenario with all settings in effect
- * @param text of the scenario, as it was read; null if there was none
- * @param given the options that say what happens, as they were given
- * @param runs how many runs
+ * @param scenario the scenario with its effective settings
+ * @param text the scenario's source text, or null if there was none
+ * @param given the command-line options that affect the outcome
+ * @param runs the number of runs
  */
 public record RunRequest(Scenario scenario, @Nullable String text, Map<String, String> given, int runs) {
     /** Returns the command that repeats the run with a seed. */

@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes settings as JSON, whatever records they are made of. Where there are several kinds of a setting, the object
- * names its kind. So a new setting is in the results without another line of code.
+ * Converts settings records to JSON by reflection, so that new settings appear in results automatically. A record that
+ * implements a sealed interface also gets a {@code kind} field.
  */
 final class SettingsTree {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -50,7 +50,7 @@ final class SettingsTree {
         try {
             return component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a setting that cannot be read: " + component, e);
+            throw new IllegalStateException("cannot read the setting " + component, e);
         }
     }
 }

@@ -14,14 +14,14 @@ import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The curves of updates over one scale of time. A few updates have a line each. Of many, the picture shows the slowest,
- * the fastest and the median at each time.
+ * The chart of update curves on a common time axis. A few updates get a line each; more are summarised by the slowest,
+ * median and fastest at each time.
  *
- * @param unit of all times: {@code rounds} or {@code ms}
- * @param updates how many curves there are
- * @param times at which the lines have values
- * @param theory what theory expects, or null where it does not hold
- * @param reached when shares of the agents held the updates
+ * @param unit the unit of all times: {@code rounds} or {@code ms}
+ * @param updates the number of curves
+ * @param times the sample times of the lines
+ * @param theory the theoretical curve, or null if it does not apply
+ * @param reached the times at which the updates reached given fractions of the agents
  */
 record SpreadPicture(
         String unit,
@@ -36,13 +36,13 @@ record SpreadPicture(
     private static final double MEDIAN = 0.5;
     private static final double[] SHARES = {0.5, 0.9, 0.99, 1};
 
-    /** A line, with the share of the live agents at each time. */
+    /** The fraction of live agents at each sample time. */
     record Line(String name, List<Double> shares) {}
 
     /**
-     * When a share of the live agents held the updates.
+     * When the updates reached a fraction of the live agents.
      *
-     * @param updates how many came that far; the times are theirs
+     * @param updates how many updates reached it; the times cover only those
      */
     record Reached(
             double share,
@@ -90,9 +90,9 @@ record SpreadPicture(
                         .toArray())
                 .toList();
         return List.of(
-                line("the slowest at each time", sorted, shares -> shares[0]),
-                line("the median", sorted, shares -> shares[shares.length / 2]),
-                line("the fastest at each time", sorted, shares -> shares[shares.length - 1]));
+                line("slowest", sorted, shares -> shares[0]),
+                line("median", sorted, shares -> shares[shares.length / 2]),
+                line("fastest", sorted, shares -> shares[shares.length - 1]));
     }
 
     private static Line line(String name, List<double[]> sorted, ToDoubleFunction<double[]> choice) {

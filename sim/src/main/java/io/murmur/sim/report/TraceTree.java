@@ -19,16 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/**
- * Prints spans for a person. They are grouped by trace, with children below their parents, in the order of the swarm's
- * time.
- */
+/** Prints spans grouped by trace, with children below their parents, in order of simulated time. */
 public final class TraceTree {
     private static final String PREFIX = "murmur.";
     private static final String INDENT = "  ";
     private static final int NAME_WIDTH = 32;
 
-    private static final Comparator<SpanData> IN_TIME = Comparator.comparingLong(SpanData::getEndEpochNanos)
+    private static final Comparator<SpanData> CHRONOLOGICAL = Comparator.comparingLong(SpanData::getEndEpochNanos)
             .thenComparingLong(SpanData::getStartEpochNanos)
             .thenComparing(TraceTree::agent)
             .thenComparing(SpanData::getTraceId)
@@ -38,7 +35,7 @@ public final class TraceTree {
     private final Window window;
     private final Names names;
 
-    /** Names agents by their indices, if an attribute holds the id of one. */
+    /** Replaces agent ids in attributes with agent indices. */
     private static final class Names {
         private static final List<AttributeKey<String>> IDS =
                 List.of(MurmurAttributes.PEER_ID, MurmurAttributes.ENTRY_OWNER_ID);
@@ -72,10 +69,7 @@ public final class TraceTree {
         }
     }
 
-    /**
-     * @param seed of the run
-     * @param places of the run
-     */
+    /** Creates a printer for the run with the given seed and number of agent slots. */
     public TraceTree(PrintWriter out, Window window, long seed, int places) {
         this.out = out;
         this.window = window;
@@ -86,7 +80,7 @@ public final class TraceTree {
     public void print(List<SpanData> spans) {
         names.learn(spans);
         Map<String, List<SpanData>> traces = spans.stream()
-                .sorted(IN_TIME)
+                .sorted(CHRONOLOGICAL)
                 .collect(Collectors.groupingBy(SpanData::getTraceId, LinkedHashMap::new, Collectors.toList()));
         traces.forEach(this::trace);
         out.flush();

@@ -6,7 +6,7 @@ import io.murmur.sim.signal.TracingResult;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** Prints what became of a run's operations, if any were traced. */
+/** Prints the tracing statistics of a run, if tracing was enabled. */
 public final class TracingTable {
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -16,7 +16,7 @@ public final class TracingTable {
         this.out = out;
     }
 
-    /** Prints how many operations became spans, then rate, errors and duration of each kind of span. */
+    /** Prints how many operations became spans, then the rate, errors and duration of each kind of span. */
     public void print(TracingResult tracing, double swarmSeconds) {
         if (tracing.mode() == TracingMode.OFF) {
             return;
@@ -24,19 +24,19 @@ public final class TracingTable {
         out.printf(Locale.ROOT, "%ntracing %s:%n", tracing.mode().name().toLowerCase(Locale.ROOT));
         row("operations", tracing.operations(), "");
         row("counted, without a span", tracing.operationsWithoutSpan(), "");
-        row("spans begun", tracing.spansCreated(), String.format(Locale.ROOT, "%,d ended", tracing.spansEnded()));
+        row("spans started", tracing.spansCreated(), String.format(Locale.ROOT, "%,d ended", tracing.spansEnded()));
         row("spans exported", tracing.spansExported(), "");
-        row("spans dropped", tracing.spansDropped(), "the receiver did not take them");
-        row("spans only added up", tracing.spansAggregated(), "not meant for a receiver");
+        row("spans dropped", tracing.spansDropped(), "not accepted by the receiver");
+        row("spans aggregated only", tracing.spansAggregated(), "not selected for export");
         if (!tracing.red().isEmpty()) {
             kinds(tracing, swarmSeconds);
         }
     }
 
-    private void row(String name, long count, String beside) {
+    private void row(String name, long count, String note) {
         out.printf(
                 "%s%n",
-                String.format(Locale.ROOT, "  %-34s %16s   %s", name, String.format(Locale.ROOT, "%,d", count), beside)
+                String.format(Locale.ROOT, "  %-34s %16s   %s", name, String.format(Locale.ROOT, "%,d", count), note)
                         .stripTrailing());
     }
 

@@ -1,4 +1,4 @@
-/** The output of a run: a progress bar while it lasts, then a table, or JSON. */
+/** The simulator's output: progress bar, tables, JSON and the HTML report. */
 @NullMarked
 package io.murmur.sim.report;
 

@@ -5,16 +5,16 @@ import io.opentelemetry.sdk.trace.data.DelegatingSpanData;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.function.IntFunction;
 
-/** A span in the name of the agent whose operation it is, as if that agent had an SDK of its own. */
+/** A span that carries the resource of its agent, as if each agent had its own SDK. */
 final class AgentSpan extends DelegatingSpanData {
     private final int agent;
     private final IntFunction<Resource> resources;
 
     /**
-     * Makes the span.
+     * Wraps a span.
      *
-     * @param agent its index
-     * @param resources returns the resource of an agent, and is called at each export
+     * @param agent the agent's index
+     * @param resources returns an agent's resource; called on each export
      */
     AgentSpan(SpanData span, int agent, IntFunction<Resource> resources) {
         super(span);

@@ -4,21 +4,21 @@ import io.murmur.telemetry.trace.SpanPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which operations of a run become spans, and which spans are exported.
+ * Selects which operations of a run become spans, and which spans are exported.
  *
- * @param mode the name of this choice
+ * @param mode the mode to report
  * @param policy decides which operations become spans
- * @param window outside of which there are no spans; null for everywhere
+ * @param window restricts spans to some agents and rounds; null for no restriction
  */
 public record Choice(
         TracingMode mode, SpanPolicy policy, @Nullable Window window) {
-    /** Chooses no operation. */
+    /** Creates no spans. */
     public static Choice counted() {
         return new Choice(TracingMode.COUNTED, SpanPolicy.off(), null);
     }
 
     /**
-     * Chooses a share of all traces, and exports each span.
+     * Samples a fraction of the traces and exports all their spans.
      *
      * @param share 0 to 1
      */
@@ -26,12 +26,12 @@ public record Choice(
         return new Choice(TracingMode.SAMPLED, SpanPolicy.share(share), null);
     }
 
-    /** Chooses every operation, and exports a sample of the spans. */
+    /** Creates a span for every operation and exports a sample. */
     public static Choice all() {
         return new Choice(TracingMode.ALL, SpanPolicy.all(), null);
     }
 
-    /** Chooses every operation of some agents in some rounds, and exports each span. */
+    /** Creates and exports a span for every operation in a window. */
     public static Choice of(Window window) {
         return new Choice(TracingMode.SAMPLED, SpanPolicy.all(), window);
     }

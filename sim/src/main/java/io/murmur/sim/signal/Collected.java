@@ -8,7 +8,7 @@ import io.opentelemetry.sdk.metrics.export.CollectionRegistration;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.util.Collection;
 
-/** The metrics of a run that are read when it is over, by the program that ran it. */
+/** An in-process reader that collects the metrics at the end of a run. */
 final class Collected implements MetricReader {
     private CollectionRegistration registration = CollectionRegistration.noop();
 

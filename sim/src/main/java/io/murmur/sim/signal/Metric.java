@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** One series of a metric at the end of a run. It is the same on any number of threads. */
+/** One metric series at the end of a run. Its value is independent of the number of threads. */
 public sealed interface Metric {
     /** Returns the metric's name in the registry. */
     String name();
@@ -18,21 +18,18 @@ public sealed interface Metric {
     /** Returns the unit, in UCUM. */
     String unit();
 
-    /** Returns what tells this series from others of the same metric. */
+    /** Returns the attributes that identify the series within its metric. */
     Map<String, String> attributes();
 
-    /** A count. */
+    /** A counter. */
     record Count(String name, String unit, Map<String, String> attributes, long value) implements Metric {}
 
-    /** Values that were measured: how many, their sum to nine decimals, and the greatest. */
+    /** A histogram's count, sum (to nine decimals) and maximum. */
     record Distribution(
             String name, String unit, Map<String, String> attributes, long count, double sum, double greatest)
             implements Metric {}
 
-    /**
-     * Returns the series of some data, ordered by name and attributes. Gauges are left out, since they are about single
-     * agents.
-     */
+    /** Returns the series sorted by name and attributes. Gauges are omitted because they describe single agents. */
     static List<Metric> of(Collection<MetricData> data) {
         return data.stream()
                 .flatMap(Metric::of)
@@ -53,8 +50,8 @@ public sealed interface Metric {
     }
 
     /**
-     * Returns a distribution. Values are whole nanoseconds or numbers, so digits after the ninth decimal show only in
-     * which order they were added.
+     * Rounds the sum to nine decimals. Values are integers or whole nanoseconds, so further digits depend only on the
+     * order of addition.
      */
     private static Metric distribution(MetricData data, HistogramPointData point) {
         double digits = 1e9;

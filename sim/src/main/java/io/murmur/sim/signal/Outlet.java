@@ -8,35 +8,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends a run's spans to a receiver. It waits until the receiver has taken them. The swarm's time stands still
- * meanwhile, so no span is dropped because a receiver is slow. A receiver that refuses a batch, after all attempts of
- * the exporter, gets no further ones.
+ * Exports spans synchronously. Simulated time stands still meanwhile, so a slow receiver causes no drops. Once a batch
+ * fails after the exporter's retries, all later batches are dropped.
  */
 final class Outlet {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final SpanExporter exporter;
     private final AtomicLong exported = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
-    private volatile boolean refused;
+    private volatile boolean failed;
 
     Outlet(SpanExporter exporter) {
         this.exporter = exporter;
     }
 
     void send(Collection<SpanData> batch) {
-        if (!refused
+        if (!failed
                 && exporter.export(batch)
-                        .join(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .join(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .isSuccess()) {
             exported.addAndGet(batch.size());
         } else {
-            refused = true;
+            failed = true;
             dropped.addAndGet(batch.size());
         }
     }
 
-    /** Ends the exporter. */
+    /** Shuts down the exporter. */
     CompletableResultCode close() {
         return exporter.shutdown();
     }

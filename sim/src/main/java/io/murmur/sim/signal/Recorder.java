@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Keeps spans, up to a bound. A batch that does not fit is refused. */
+/** A bounded in-memory span exporter. Rejects a batch that does not fit. */
 public final class Recorder implements SpanExporter {
     private final int spansMax;
     private final List<SpanData> spans = new ArrayList<>();

@@ -6,21 +6,21 @@ import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.sdk.resources.Resource;
 
 /**
- * The run that signals are about.
+ * Identifies a run in telemetry.
  *
- * @param scenario its name
- * @param seed from which the ids of agents and of spans derive
- * @param partitions how many there are
+ * @param scenario the scenario's name
+ * @param seed the seed from which agent and span ids are derived
+ * @param partitions the number of partitions
  */
 public record RunIdentity(String scenario, long seed, int partitions) {
     private static final String SWARM = "simulation";
 
-    /** Returns the resource of the metrics. It is the whole swarm, as one agent whose id is the seed. */
+    /** Returns the resource for metrics: the entire swarm as one agent whose id is the seed. */
     AgentResource whole() {
         return new AgentResource(seed, scenario, SWARM, Build.VERSION);
     }
 
-    /** Returns the resource of the spans of the agent with an index. */
+    /** Returns the resource for an agent's spans. */
     Resource agent(int index) {
         return new AgentResource(Population.id(seed, index), "agent " + index, SWARM, Build.VERSION).resource();
     }

@@ -17,26 +17,25 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts for every span of a run, on the thread that ended it. It counts the span, aggregates it by name and kind,
- * and exports it if the mode says so. Each thread has a page of its own, so that none waits for another. The pages are
- * added up when the run is over.
+ * Accounts for every span of a run on the thread that ended it: counts it, aggregates it by name and kind, and exports
+ * it if the mode requires. State is thread-local to avoid contention, and is merged at the end of the run.
  */
 final class SpanLedger implements SpanProcessor {
-    /** The most spans of one name and kind in a sample. */
+    /** The maximum number of sampled spans per name and kind. */
     static final int SAMPLE_PER_NAME = 100;
-    /** The most spans in a sample. */
+    /** The maximum number of sampled spans in total. */
     static final int SAMPLE_MAX = 2_000;
 
     private static final int BATCH = 512;
 
     private final boolean sampling;
-    private final @Nullable Outlet outlet;
+    private final @Nullable Outlet exporter;
     private final IntFunction<Resource> resources;
-    private final Queue<Page> pages = new ConcurrentLinkedQueue<>();
-    private final ThreadLocal<Page> own = ThreadLocal.withInitial(this::open);
+    private final Queue<ThreadState> states = new ConcurrentLinkedQueue<>();
+    private final ThreadLocal<ThreadState> local = ThreadLocal.withInitial(this::open);
 
-    /** What one thread has seen. */
-    private static final class Page {
+    /** The counters and pending spans of one thread. */
+    private static final class ThreadState {
         private final SpanTable table = new SpanTable();
         private List<SpanData> batch = new ArrayList<>();
         private int agent;
@@ -49,32 +48,32 @@ final class SpanLedger implements SpanProcessor {
     record Balance(long created, long ended, long exported, long dropped, long aggregated, List<Red> red) {}
 
     /**
-     * Makes the ledger.
+     * Creates the processor.
      *
-     * @param mode decides whether each span is exported, or a sample of them
-     * @param outlet takes the spans; null if there is no receiver
-     * @param resources returns the resource of the agent with an index
+     * @param mode determines whether all spans or only a sample are exported
+     * @param exporter receives the spans; null if there is no receiver
+     * @param resources returns the resource of the agent with a given index
      */
-    SpanLedger(TracingMode mode, @Nullable Outlet outlet, IntFunction<Resource> resources) {
+    SpanLedger(TracingMode mode, @Nullable Outlet exporter, IntFunction<Resource> resources) {
         this.sampling = mode == TracingMode.ALL;
-        this.outlet = outlet;
+        this.exporter = exporter;
         this.resources = resources;
     }
 
-    private Page open() {
-        Page page = new Page();
-        pages.add(page);
-        return page;
+    private ThreadState open() {
+        ThreadState state = new ThreadState();
+        states.add(state);
+        return state;
     }
 
-    /** Assigns the spans of this thread to the agent with an index, until the next call. */
+    /** Attributes this thread's spans to the given agent until the next call. */
     void agent(int index) {
-        own.get().agent = index;
+        local.get().agent = index;
     }
 
     @Override
     public void onStart(Context parent, ReadWriteSpan span) {
-        own.get().created++;
+        local.get().created++;
     }
 
     @Override
@@ -84,16 +83,16 @@ final class SpanLedger implements SpanProcessor {
 
     @Override
     public void onEnd(ReadableSpan span) {
-        Page page = own.get();
-        page.ended++;
-        SpanSeries series = page.table.of(span.getKind(), span.getName());
+        ThreadState state = local.get();
+        state.ended++;
+        SpanSeries series = state.table.of(span.getKind(), span.getName());
         series.count(span);
-        if (outlet == null) {
-            page.aggregated++;
+        if (exporter == null) {
+            state.aggregated++;
         } else if (sampling) {
-            consider(span, page, series);
+            offerToSample(span, state, series);
         } else {
-            send(span, page, outlet);
+            send(span, state, exporter);
         }
     }
 
@@ -104,48 +103,48 @@ final class SpanLedger implements SpanProcessor {
 
     @Override
     public CompletableResultCode shutdown() {
-        return outlet == null ? CompletableResultCode.ofSuccess() : outlet.close();
+        return exporter == null ? CompletableResultCode.ofSuccess() : exporter.close();
     }
 
-    private void send(ReadableSpan span, Page page, Outlet to) {
-        page.batch.add(new AgentSpan(span.toSpanData(), page.agent, resources));
-        if (page.batch.size() == BATCH) {
-            flush(page, to);
+    private void send(ReadableSpan span, ThreadState state, Outlet to) {
+        state.batch.add(new AgentSpan(span.toSpanData(), state.agent, resources));
+        if (state.batch.size() == BATCH) {
+            flush(state, to);
         }
     }
 
-    private static void flush(Page page, Outlet to) {
-        if (!page.batch.isEmpty()) {
-            to.send(page.batch);
-            page.batch = new ArrayList<>();
+    private static void flush(ThreadState state, Outlet to) {
+        if (!state.batch.isEmpty()) {
+            to.send(state.batch);
+            state.batch = new ArrayList<>();
         }
     }
 
-    private void consider(ReadableSpan span, Page page, SpanSeries series) {
+    private void offerToSample(ReadableSpan span, ThreadState state, SpanSeries series) {
         if (series.wants(span, SAMPLE_PER_NAME)) {
-            page.aggregated += series.keep(new AgentSpan(span.toSpanData(), page.agent, resources), SAMPLE_PER_NAME);
+            state.aggregated += series.keep(new AgentSpan(span.toSpanData(), state.agent, resources), SAMPLE_PER_NAME);
         } else {
-            page.aggregated++;
+            state.aggregated++;
         }
     }
 
-    /** Exports what is left, and adds everything up. To be called once, when no thread ends spans any more. */
+    /** Exports the remaining spans and merges all threads' counts. Call once, after the last span has ended. */
     Balance balance() {
         SpanTable table = new SpanTable();
         long created = 0;
         long ended = 0;
         long aggregated = 0;
-        for (Page page : pages) {
-            table.add(page.table);
-            created += page.created;
-            ended += page.ended;
-            aggregated += page.aggregated;
-            if (outlet != null) {
-                flush(page, outlet);
+        for (ThreadState state : states) {
+            table.add(state.table);
+            created += state.created;
+            ended += state.ended;
+            aggregated += state.aggregated;
+            if (exporter != null) {
+                flush(state, exporter);
             }
         }
-        if (outlet != null) {
-            aggregated += export(table, outlet);
+        if (exporter != null) {
+            aggregated += export(table, exporter);
         }
         List<Red> red = table.all().stream()
                 .map(SpanSeries::red)
@@ -154,15 +153,12 @@ final class SpanLedger implements SpanProcessor {
                         .thenComparing(Red::name)
                         .thenComparing(Red::kind))
                 .toList();
-        long exported = outlet == null ? 0 : outlet.exported();
-        long dropped = outlet == null ? 0 : outlet.dropped();
+        long exported = exporter == null ? 0 : exporter.exported();
+        long dropped = exporter == null ? 0 : exporter.dropped();
         return new Balance(created, ended, exported, dropped, aggregated, red);
     }
 
-    /**
-     * Exports the sample of all threads. Returns how many spans were in the sample of a thread, but are not in this
-     * one.
-     */
+    /** Exports the merged sample. Returns how many spans of the per-thread samples it omits. */
     private static long export(SpanTable table, Outlet to) {
         List<SpanSeries> all = table.all();
         int perName = Math.min(SAMPLE_PER_NAME, SAMPLE_MAX / Math.max(1, all.size()));

@@ -9,9 +9,10 @@ import java.util.PriorityQueue;
 import org.HdrHistogram.Histogram;
 
 /**
- * All spans of one name and kind: how many there were, how many failed, how long they took, and a sample. The sample
- * holds the spans with the lowest ids. Ids are hashes, so it is random, and it is the same on any number of threads. An
- * id begins with that of the trace, so the samples of different names have their traces in common.
+ * The count, errors, durations and a sample of all spans with one name and kind.
+ *
+ * <p>The sample consists of the spans with the lowest ids. Ids are hashes, so it is random but independent of the
+ * number of threads. Spans are ordered by trace id first, so the samples of different names share their traces.
  */
 final class SpanSeries {
     private static final long DURATION_NANOS_MAX = 24L * 3_600 * 1_000_000_000;
@@ -40,7 +41,7 @@ final class SpanSeries {
         }
     }
 
-    /** Returns whether a span belongs to a sample of so many spans. */
+    /** Returns whether a span belongs in a sample of the given size. */
     boolean wants(ReadableSpan span, int size) {
         AgentSpan highest = sample.size() < size ? null : sample.peek();
         if (highest == null) {
@@ -52,19 +53,19 @@ final class SpanSeries {
                         && highest.getSpanId().compareTo(span.getSpanContext().getSpanId()) > 0);
     }
 
-    /** Puts a span into a sample of so many spans. Returns how many others it pushed out. */
+    /** Adds a span to a sample of the given size. Returns how many spans were evicted. */
     int keep(AgentSpan span, int size) {
         sample.add(span);
         return shrink(size);
     }
 
-    /** Reduces the sample to so many spans. Returns how many were removed. */
+    /** Trims the sample to the given size. Returns how many spans were evicted. */
     int shrink(int size) {
-        int out = 0;
-        for (; sample.size() > size; out++) {
+        int evicted = 0;
+        for (; sample.size() > size; evicted++) {
             sample.remove();
         }
-        return out;
+        return evicted;
     }
 
     /** Adds another thread's spans of the same name and kind. */

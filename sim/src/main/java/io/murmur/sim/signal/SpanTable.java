@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The {@link SpanSeries} of all spans, by kind and name. Their number is bounded, whatever names come. */
+/** The {@link SpanSeries} by kind and name. Names beyond a fixed limit share one series. */
 final class SpanTable {
     private static final int NAMES_MAX = 64;
     private static final String OTHERS = "(others)";
@@ -27,8 +27,8 @@ final class SpanTable {
         if (known != null) {
             return known;
         }
-        String told = names.size() < NAMES_MAX ? name : OTHERS;
-        return names.computeIfAbsent(told, first -> new SpanSeries(first, kind));
+        String key = names.size() < NAMES_MAX ? name : OTHERS;
+        return names.computeIfAbsent(key, first -> new SpanSeries(first, kind));
     }
 
     /** Adds the series of another thread. */

@@ -16,38 +16,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of all agents into signals. Every event is counted, and the chosen ones become spans. Each shard
- * counts for itself, and the metrics are the sums.
+ * Converts the events of all agents to telemetry. Every event is counted, and selected events become spans. Each shard
+ * counts separately, and the metrics are the sums.
  */
 public final class SwarmSignals implements Witness, AutoCloseable {
-    private final RunIdentity subject;
-    private final Choice choice;
-    private final SpanLedger ledger;
-    private final Collected collected = new Collected();
+    private final RunIdentity identity;
+    private final Choice selection;
+    private final SpanLedger accounting;
+    private final Collected reader = new Collected();
     private final Pipeline pipeline;
     private final List<Telemetry> partitions;
     private int opened;
 
     /**
-     * Prepares the signals of a run.
+     * Sets up the telemetry of a run.
      *
-     * @param receiver takes all signals; null if there is none
-     * @param spans also takes the spans; null if there is no such exporter
+     * @param receiver the OTLP endpoint for all signals, or null
+     * @param spans an additional span exporter, or null
      */
     public SwarmSignals(
-            RunIdentity subject, Choice choice, @Nullable ExportSettings receiver, @Nullable SpanExporter spans) {
-        this.subject = subject;
-        this.choice = choice;
-        SpanExporter told = receiver == null ? null : Pipeline.spanExporter(receiver);
-        ledger = new SpanLedger(choice.mode(), outlet(told, spans), subject::agent);
-        ThreadHistograms histograms = new ThreadHistograms(subject.partitions());
+            RunIdentity identity, Choice selection, @Nullable ExportSettings receiver, @Nullable SpanExporter spans) {
+        this.identity = identity;
+        this.selection = selection;
+        SpanExporter otlp = receiver == null ? null : Pipeline.spanExporter(receiver);
+        accounting = new SpanLedger(selection.mode(), exporter(otlp, spans), identity::agent);
+        ThreadHistograms histograms = new ThreadHistograms(identity.partitions());
         pipeline = receiver == null
-                ? Pipeline.own(subject.whole(), ledger, histograms, collected)
-                : Pipeline.otlp(receiver, subject.whole(), ledger, histograms);
-        partitions = Telemetry.forThreads(histograms, pipeline.openTelemetry(), choice.policy(), subject.seed());
+                ? Pipeline.own(identity.whole(), accounting, histograms, reader)
+                : Pipeline.otlp(receiver, identity.whole(), accounting, histograms);
+        partitions = Telemetry.forThreads(histograms, pipeline.openTelemetry(), selection.policy(), identity.seed());
     }
 
-    private static @Nullable Outlet outlet(@Nullable SpanExporter... exporters) {
+    private static @Nullable Outlet exporter(@Nullable SpanExporter... exporters) {
         List<SpanExporter> all = Stream.of(exporters)
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull)
@@ -58,16 +58,16 @@ public final class SwarmSignals implements Witness, AutoCloseable {
     @Override
     public EventSink open(int first, int count) {
         Telemetry telemetry = partitions.get(opened++);
-        return choice.mode() == TracingMode.COUNTED
+        return selection.mode() == TracingMode.COUNTED
                 ? (agent, nowNanos, event) -> telemetry.recordWithoutSpan(nowNanos, event)
                 : (agent, nowNanos, event) -> observe(telemetry, agent, nowNanos, event);
     }
 
     private void observe(Telemetry telemetry, int agent, long nowNanos, Event event) {
-        Window window = choice.window();
+        Window window = selection.window();
         if (window == null || window.covers(agent, nowNanos)) {
-            ledger.agent(agent);
-            telemetry.record(Population.id(subject.seed(), agent), nowNanos, event);
+            accounting.agent(agent);
+            telemetry.record(Population.id(identity.seed(), agent), nowNanos, event);
         } else {
             telemetry.recordWithoutSpan(nowNanos, event);
         }
@@ -75,10 +75,10 @@ public final class SwarmSignals implements Witness, AutoCloseable {
 
     @Override
     public TracingResult account(long operations) {
-        SpanLedger.Balance spans = ledger.balance();
+        SpanLedger.Balance spans = accounting.balance();
         pipeline.flush();
         return new TracingResult(
-                choice.mode(),
+                selection.mode(),
                 operations,
                 sum(Tally::operations),
                 sum(Tally::operationsWithoutSpan),
@@ -88,17 +88,17 @@ public final class SwarmSignals implements Witness, AutoCloseable {
                 spans.dropped(),
                 spans.aggregated(),
                 spans.red(),
-                Metric.of(collected.metrics()));
+                Metric.of(reader.metrics()));
     }
 
     private long sum(ToLongFunction<Tally> count) {
         return partitions.stream().map(Telemetry::tally).mapToLong(count).sum();
     }
 
-    /** Exports what is left, and ends the export. */
+    /** Flushes and shuts down the exporters. */
     @Override
     public void close() {
         pipeline.close();
-        partitions.getFirst().close(); // one closes what all of them share
+        partitions.getFirst().close(); // closes the state that all partitions share
     }
 }

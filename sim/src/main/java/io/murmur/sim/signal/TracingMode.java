@@ -1,13 +1,13 @@
 package io.murmur.sim.signal;
 
-/** How much a run reports of its operations. All of them are counted in every mode. */
+/** How much telemetry a run produces. The engine counts operations in every mode. */
 public enum TracingMode {
-    /** Nothing is reported. */
+    /** No telemetry. */
     OFF,
-    /** Every operation is in the metrics, none is a span. */
+    /** Metrics only. */
     COUNTED,
-    /** Every operation is in the metrics. Some operations are spans too, and each of these is exported. */
+    /** Metrics, and spans for some operations. All of these spans are exported. */
     SAMPLED,
-    /** Every operation is in the metrics, and is a span too. Spans are aggregated, and a bounded sample is exported. */
+    /** Metrics, and a span for every operation. Spans are aggregated, and a bounded sample is exported. */
     ALL
 }

@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of every operation of a run.
+ * The accounting of a run's operations and spans.
  *
- * @param mode how much was told
- * @param operations operations of all agents, counted where the engine hears of them
- * @param counted operations that the metrics count
- * @param operationsWithoutSpan operations that became no span
+ * @param mode the tracing mode
+ * @param operations operations of all agents, as counted by the engine
+ * @param counted operations counted by the metrics
+ * @param operationsWithoutSpan operations that did not become a span
  * @param spansCreated spans that the SDK started
  * @param spansEnded spans that the SDK ended
- * @param spansExported spans that a receiver took
- * @param spansDropped spans that were meant for a receiver that did not take them
- * @param spansAggregated spans that are in {@code red} and were not meant for anybody
- * @param red rate, errors and duration of the spans by name and kind, the most frequent first
- * @param metrics the metrics at the end of the run; none where nothing is counted or a receiver is told them
+ * @param spansExported spans that a receiver accepted
+ * @param spansDropped spans selected for export that the receiver did not accept
+ * @param spansAggregated spans that appear only in {@code red}
+ * @param red rate, errors and duration by span name and kind, most frequent first
+ * @param metrics the final metrics; empty if tracing is off or they were exported to a receiver
  */
 public record TracingResult(
         TracingMode mode,
@@ -35,13 +35,13 @@ public record TracingResult(
         metrics = List.copyOf(metrics);
     }
 
-    /** Returns the result of a run that reported nothing. */
+    /** Returns the result of a run without tracing. */
     public static TracingResult off(long operations) {
         return new TracingResult(
                 TracingMode.OFF, operations, operations, operations, 0, 0, 0, 0, 0, List.of(), List.of());
     }
 
-    /** Returns each figure that does not add up, as a sentence. There are none in a correct run. */
+    /** Describes each count that does not balance. Empty in a correct run. */
     public List<String> discrepancies() {
         List<String> found = new ArrayList<>();
         equal(found, operations, "operations", counted, "counted by the metrics");
@@ -50,7 +50,7 @@ public record TracingResult(
                 operations,
                 "operations",
                 operationsWithoutSpan + spansCreated,
-                "either became no span or a created one");
+                "were recorded with or without a span");
         equal(found, spansCreated, "spans were created", spansEnded, "ended");
         equal(
                 found,
@@ -63,11 +63,11 @@ public record TracingResult(
                 spansEnded,
                 "spans ended",
                 red.stream().mapToLong(Red::count).sum(),
-                "are in the figures by name");
+                "are in the statistics by name");
         switch (mode) {
-            case OFF, COUNTED -> equal(found, spansCreated, "spans were created", 0, "were to be");
+            case OFF, COUNTED -> equal(found, spansCreated, "spans were created", 0, "were expected");
             case SAMPLED -> {}
-            case ALL -> equal(found, operationsWithoutSpan, "operations became no span", 0, "were to");
+            case ALL -> equal(found, operationsWithoutSpan, "operations had no span", 0, "were expected");
         }
         return found;
     }

@@ -4,22 +4,21 @@ import io.murmur.sim.engine.Swarm;
 import java.util.BitSet;
 
 /**
- * Some agents in some rounds, to look at closely. Round 0 is what happens before the first one. A command between two
- * rounds belongs to the earlier one.
+ * The agents and rounds to trace. Round 0 is everything before the first round. A command issued between two rounds
+ * belongs to the earlier one.
  *
- * @param agents their indices
- * @param first the first round
- * @param last the last round
- * @param roundNanos how long a round is
+ * @param agents the agents' indices
+ * @param first the first round, inclusive
+ * @param last the last round, inclusive
+ * @param roundNanos the duration of a round
  */
 public record Window(BitSet agents, long first, long last, long roundNanos) {
-    /** Returns whether the window covers what an agent does at a time. */
     boolean covers(int agent, long nowNanos) {
         long round = round(nowNanos, roundNanos);
         return first <= round && round <= last && agents.get(agent);
     }
 
-    /** Returns the round of a time. */
+    /** Returns the round that contains an instant. */
     public static long round(long nowNanos, long roundNanos) {
         return Math.floorDiv(nowNanos - Swarm.EPOCH_NANOS, roundNanos) + 1;
     }

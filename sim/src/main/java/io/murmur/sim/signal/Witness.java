@@ -2,21 +2,21 @@ package io.murmur.sim.signal;
 
 import io.murmur.sim.engine.EventSink;
 
-/** Watches every operation of a run, and accounts for them when it is over. */
+/** Observes every operation of a run and accounts for them at the end. */
 public interface Witness extends EventSink.Factory {
     /**
-     * Returns what became of the operations. To be called when no more of them come.
+     * Returns the accounting. Call after the last operation.
      *
-     * @param operations how many there were, as the engine counted them
+     * @param operations the number of operations that the engine counted
      */
     TracingResult account(long operations);
 
-    /** Returns a witness that reports nothing, beside other watchers. */
-    static Witness silent(EventSink.Factory watchers) {
+    /** Returns a tracer that produces no telemetry and only forwards events to {@code sinks}. */
+    static Witness silent(EventSink.Factory sinks) {
         return new Witness() {
             @Override
             public EventSink open(int first, int count) {
-                return watchers.open(first, count);
+                return sinks.open(first, count);
             }
 
             @Override

@@ -1,6 +1,6 @@
 /**
- * What a simulated swarm reports to an OpenTelemetry receiver. The signals and the code that maps them are those of a
- * real swarm.
+ * OpenTelemetry metrics and traces of a simulated swarm. The signals, and the code that produces them, are those of a
+ * real agent.
  */
 @NullMarked
 package io.murmur.sim.signal;

@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * An option whose values are tried one after the other.
+ * A swept option and its values.
  *
- * @param name of the option, without dashes
- * @param values each of them once
+ * @param name the option's name, without dashes
+ * @param values distinct values
  */
 public record Axis(String name, List<String> values) {
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})\\.\\.(\\d{1,9})");
     private static final int VALUES_MAX = 1_000;
 
-    /** Reads texts such as {@code fanout=2..6} or {@code loss=0,0.1,0.3}. */
+    /** Parses text such as {@code fanout=2..6} or {@code loss=0,0.1,0.3}. */
     public static Axis parse(String text) {
         int sign = text.indexOf('=');
         if (sign < 1 || sign == text.length() - 1) {
@@ -36,7 +36,7 @@ public record Axis(String name, List<String> values) {
     private static List<String> values(String part) {
         Matcher range = RANGE.matcher(part);
         if (part.isEmpty()) {
-            throw new IllegalArgumentException("there is an empty value");
+            throw new IllegalArgumentException("a value is empty");
         }
         if (!range.matches()) {
             return List.of(part);
@@ -44,12 +44,12 @@ public record Axis(String name, List<String> values) {
         int first = Integer.parseInt(range.group(1));
         int last = Integer.parseInt(range.group(2));
         if (last < first || last - first >= VALUES_MAX) {
-            throw new IllegalArgumentException(part + " is no range of 1 to " + VALUES_MAX + " numbers");
+            throw new IllegalArgumentException(part + " is not a range of 1 to " + VALUES_MAX + " numbers");
         }
         return IntStream.rangeClosed(first, last).mapToObj(Integer::toString).toList();
     }
 
-    /** Returns every combination of values, by the names of their options. The last option changes fastest. */
+    /** Returns every combination of values, keyed by option name. The last option varies fastest. */
     public static List<Map<String, String>> combinations(List<Axis> axes) {
         List<Map<String, String>> all = List.of(Map.of());
         for (Axis axis : axes) {
@@ -66,12 +66,12 @@ public record Axis(String name, List<String> values) {
         return all;
     }
 
-    /** Reads several axes. Each option may have one. */
+    /** Parses several axes. Each option may appear only once. */
     public static List<Axis> parse(String[] texts) {
         List<Axis> axes = Arrays.stream(texts).map(Axis::parse).toList();
         long names = axes.stream().map(Axis::name).distinct().count();
         if (names < axes.size()) {
-            throw new IllegalArgumentException("an option is there twice");
+            throw new IllegalArgumentException("an option is given twice");
         }
         return axes;
     }

@@ -3,17 +3,17 @@ package io.murmur.sim.sweep;
 import java.util.List;
 
 /**
- * The mean of a figure over some runs, and the bounds that hold the true mean with 95 % confidence.
+ * The mean of a figure over several runs, with its 95 % confidence interval.
  *
- * @param runs that have this figure
- * @param low the lower bound; not a number if it is not known
- * @param high the upper bound; not a number if it is not known
+ * @param runs the number of runs that produced the figure
+ * @param low the lower bound; NaN if unknown
+ * @param high the upper bound; NaN if unknown
  */
 public record Estimate(int runs, double mean, double low, double high) {
-    /** The quantile of the normal distribution. */
+    /** The 97.5 % quantile of the standard normal distribution. */
     private static final double NORMAL = 1.959963984540054;
 
-    /** Estimates from at least one value. The bounds are Student's, and are not known after one run. */
+    /** Estimates a mean from at least one value, using Student's t. The interval is unknown for a single value. */
     public static Estimate of(List<Double> values) {
         int runs = values.size();
         double mean = values.stream().mapToDouble(value -> value).average().orElseThrow();
@@ -25,8 +25,8 @@ public record Estimate(int runs, double mean, double low, double high) {
     }
 
     /**
-     * Estimates how often something is so, from values that are 1 where it was and else 0. The bounds are Wilson's (1927): they
-     * are true even if it was always so.
+     * Estimates a proportion from values that are 0 or 1. Uses the Wilson score interval (1927), which remains valid
+     * when all values are equal.
      */
     public static Estimate ofShare(List<Double> values) {
         int runs = values.size();
@@ -37,19 +37,19 @@ public record Estimate(int runs, double mean, double low, double high) {
         return new Estimate(runs, share, Math.max(0, middle - half), Math.min(1, middle + half));
     }
 
-    /** Returns whether there are bounds. */
+    /** Returns whether the interval is known. */
     public boolean isBounded() {
         return !Double.isNaN(low);
     }
 
-    /** Returns whether both bounds are as far from the mean. */
+    /** Returns whether the interval is symmetric about the mean. */
     boolean isEven() {
         return Math.abs(low + high - 2 * mean) <= 1e-9 * Math.max(1, Math.abs(mean));
     }
 
     /**
-     * Returns the value that Student's t does not exceed with a probability of 97.5 %. The expansion is 26.7.5 of Abramowitz and
-     * Stegun. Its error is below 0.2 % from three degrees of freedom on.
+     * Returns the 97.5 % quantile of Student's t, by expansion 26.7.5 of Abramowitz and Stegun. The error is below 0.2
+     * % for three or more degrees of freedom.
      */
     static double quantile(int freedom) {
         double x = NORMAL;

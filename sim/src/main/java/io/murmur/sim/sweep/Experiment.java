@@ -2,16 +2,14 @@ package io.murmur.sim.sweep;
 
 import java.util.Map;
 
-/** A simulation with one combination of values. It may run several times at once. */
+/** A simulation with one combination of values. {@link #run} may be called concurrently. */
 public interface Experiment {
-    /** Returns the memory that a run needs at most, roughly. */
+    /** Returns a rough upper bound on the memory of one run. */
     long bytes();
 
-    /**
-     * Returns everything that decides what happens, but the seed. Two experiments with the same text have the same runs.
-     */
+    /** Describes everything that determines the outcome, except the seed. Equal descriptions imply equal runs. */
     String subject();
 
-    /** Runs once, and returns the figures by their names. A figure that the run does not have is missing. */
+    /** Runs once and returns the figures by name. Figures that the run did not produce are absent. */
     Map<String, Double> run(long seed, int threads);
 }

@@ -3,9 +3,8 @@ package io.murmur.sim.sweep;
 import java.util.Map;
 
 /**
- * A run that is over.
+ * The figures of one run, by name.
  *
- * @param subject of its experiment
- * @param figures by their names
+ * @param subject identifies its experiment
  */
 record FinishedRun(String subject, long seed, Map<String, Double> figures) {}

@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** Tells builds of one version apart, since results of changed code are others. */
+/** Distinguishes builds of the same version, because changed code gives different results. */
 public final class RunningCode {
     private static final List<Class<?>> PARTS = List.of(Agent.class, Hierarchy.class, Swarm.class);
 
-    /** Stands for the libraries that decide what a simulated swarm does. */
+    /** A checksum of the jars that determine a simulated swarm's behaviour. */
     public static final String MARK = mark();
 
     private RunningCode() {}
@@ -25,7 +25,7 @@ public final class RunningCode {
             for (Class<?> part : PARTS) {
                 Path library = Path.of(URI.create(
                         part.getProtectionDomain().getCodeSource().getLocation().toString()));
-                if (Files.isRegularFile(library)) { // tests run from folders
+                if (Files.isRegularFile(library)) { // tests run from class directories
                     sum.update(Files.readAllBytes(library));
                 }
             }

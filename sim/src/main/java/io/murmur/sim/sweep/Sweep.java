@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs every combination with several seeds, as many runs at once as there are cores and memory for. */
+/** Runs every combination with several seeds, as many in parallel as cores and memory allow. */
 public final class Sweep {
     private static final double HEAP_SHARE = 0.7;
 
@@ -24,10 +24,10 @@ public final class Sweep {
     /**
      * Prepares a sweep.
      *
-     * @param seed of the first run of each combination
-     * @param runs of each combination
-     * @param threads that work
-     * @param experiments makes the experiment of a combination
+     * @param seed the first seed of each combination
+     * @param runs the number of runs per combination
+     * @param threads the total number of worker threads
+     * @param experiments creates the experiment for a combination
      */
     public Sweep(
             List<Axis> axes, long seed, int runs, int threads, Function<Map<String, String>, Experiment> experiments) {
@@ -39,60 +39,60 @@ public final class Sweep {
         }
     }
 
-    /** A run that is still to be done. */
-    private record Due(SweepPoint point, long seed) {}
+    /** A run that has not started yet. */
+    private record Pending(SweepPoint point, long seed) {}
 
-    /** Is told of each finished run. */
+    /** Notified after each finished run. */
     @FunctionalInterface
     public interface Listener {
         void finished(int done, int all);
     }
 
-    /** Returns all combinations with the runs that are finished by now. */
+    /** Returns a snapshot of all combinations and their finished runs. */
     public synchronized List<SweepPoint> points() {
         return points.stream()
                 .map(point -> new SweepPoint(point.values(), point.experiment(), List.copyOf(point.runs())))
                 .toList();
     }
 
-    /** Writes a file while no run is added, since that writes it, too. */
+    /** Writes the file under this sweep's lock, because finishing runs also write it. */
     public synchronized void write(SweepFile file) {
         file.write();
     }
 
-    /** Returns how many runs there are in all. */
+    /** Returns the total number of runs. */
     public int size() {
         return points.size() * runs;
     }
 
-    /** Takes the runs that a file has kept. Returns how many of them belong here. */
+    /** Restores finished runs from a file. Returns how many belong to this sweep. */
     public int resume(SweepFile file) {
-        int taken = 0;
+        int restored = 0;
         for (SweepPoint point : points) {
             for (long each = seed; each < seed + runs; each++) {
                 FinishedRun run = file.find(point.subject(), each);
                 if (run != null) {
                     point.runs().add(run);
-                    taken++;
+                    restored++;
                 }
             }
         }
-        return taken;
+        return restored;
     }
 
-    /** Does the runs that are missing. Each is in the file as soon as it is finished. */
+    /** Runs the missing simulations, adding each to the file as it finishes. */
     public void play(SweepFile file, Listener listener) {
-        Deque<Due> due = due();
-        long largest = due.stream()
+        Deque<Pending> pending = pending();
+        long largest = pending.stream()
                 .mapToLong(each -> each.point.experiment().bytes())
                 .max()
                 .orElse(1);
-        long room = (long) (HEAP_SHARE * Runtime.getRuntime().maxMemory() / largest);
-        int atOnce = Math.clamp(room, 1, Math.min(threads, Math.max(1, due.size())));
-        try (ExecutorService workers = Executors.newFixedThreadPool(atOnce)) {
+        long capacity = (long) (HEAP_SHARE * Runtime.getRuntime().maxMemory() / largest);
+        int parallelism = Math.clamp(capacity, 1, Math.min(threads, Math.max(1, pending.size())));
+        try (ExecutorService workers = Executors.newFixedThreadPool(parallelism)) {
             List<CompletableFuture<Void>> all = new ArrayList<>();
-            for (int i = 0; i < atOnce; i++) {
-                all.add(CompletableFuture.runAsync(() -> work(due, threads / atOnce, file, listener), workers));
+            for (int i = 0; i < parallelism; i++) {
+                all.add(CompletableFuture.runAsync(() -> work(pending, threads / parallelism, file, listener), workers));
             }
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
         } catch (CompletionException failed) {
@@ -100,23 +100,23 @@ public final class Sweep {
         }
     }
 
-    /** Returns the missing runs. The first seed of every combination comes first, so that an early look shows them all. */
-    private Deque<Due> due() {
-        Deque<Due> due = new ArrayDeque<>();
+    /** Returns the missing runs, ordered by seed so that partial results cover every combination. */
+    private Deque<Pending> pending() {
+        Deque<Pending> pending = new ArrayDeque<>();
         for (long each = seed; each < seed + runs; each++) {
             for (SweepPoint point : points) {
                 long wanted = each;
                 if (point.runs().stream().noneMatch(run -> run.seed() == wanted)) {
-                    due.add(new Due(point, each));
+                    pending.add(new Pending(point, each));
                 }
             }
         }
-        return due;
+        return pending;
     }
 
-    private void work(Deque<Due> due, int threadsOfRun, SweepFile file, Listener listener) {
-        for (Due next = next(due); next != null; next = next(due)) {
-            Map<String, Double> figures = figures(due, next, threadsOfRun);
+    private void work(Deque<Pending> pending, int threadsOfRun, SweepFile file, Listener listener) {
+        for (Pending next = next(pending); next != null; next = next(pending)) {
+            Map<String, Double> figures = figures(pending, next, threadsOfRun);
             synchronized (this) {
                 FinishedRun run = new FinishedRun(next.point.subject(), next.seed, figures);
                 next.point.runs().add(run);
@@ -127,21 +127,21 @@ public final class Sweep {
         }
     }
 
-    /** Runs once. If that fails, nobody begins another run. */
-    private static Map<String, Double> figures(Deque<Due> due, Due run, int threads) {
+    /** Runs one simulation. A failure cancels all pending runs. */
+    private static Map<String, Double> figures(Deque<Pending> pending, Pending run, int threads) {
         try {
             return run.point.experiment().run(run.seed, threads);
         } catch (RuntimeException | Error failure) {
-            synchronized (due) {
-                due.clear();
+            synchronized (pending) {
+                pending.clear();
             }
             throw failure;
         }
     }
 
-    private static @Nullable Due next(Deque<Due> due) {
-        synchronized (due) {
-            return due.poll();
+    private static @Nullable Pending next(Deque<Pending> pending) {
+        synchronized (pending) {
+            return pending.poll();
         }
     }
 }

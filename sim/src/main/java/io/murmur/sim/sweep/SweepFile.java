@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The finished runs of a sweep, and what they show, in a file of JSON. The same or a larger sweep goes on where it ended. Runs of
- * other sweeps stay in the file.
+ * A JSON file with a sweep's finished runs and their estimates. The same sweep, or a larger one, resumes from it. Runs
+ * of other sweeps are retained.
  */
 public final class SweepFile {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -37,9 +37,9 @@ public final class SweepFile {
     }
 
     /**
-     * Opens a file, which need not exist. Without a file, runs are kept only in memory.
+     * Opens a file, which need not exist. If {@code file} is null, runs are stored only in memory.
      *
-     * @throws IllegalArgumentException if there is something else in it
+     * @throws IllegalArgumentException if the file is not a sweep result
      */
     public static SweepFile open(@Nullable Path file) throws IOException {
         SweepFile opened = new SweepFile(file);
@@ -53,11 +53,11 @@ public final class SweepFile {
         JsonNode node;
         try {
             node = MAPPER.readTree(from.toFile());
-        } catch (JsonProcessingException broken) {
-            throw new IllegalArgumentException("holds no sweep", broken);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("is not a sweep result", e);
         }
         if (!node.path(FINISHED).isArray()) {
-            throw new IllegalArgumentException("holds no sweep, but something else");
+            throw new IllegalArgumentException("is not a sweep result");
         }
         for (JsonNode run : node.path(FINISHED)) {
             Map<String, Double> figures = new LinkedHashMap<>();
@@ -65,11 +65,11 @@ public final class SweepFile {
                     .properties()
                     .forEach(figure ->
                             figures.put(figure.getKey(), figure.getValue().asDouble()));
-            keep(new FinishedRun(run.path("subject").asText(), run.path("seed").asLong(), figures));
+            put(new FinishedRun(run.path("subject").asText(), run.path("seed").asLong(), figures));
         }
     }
 
-    private void keep(FinishedRun run) {
+    private void put(FinishedRun run) {
         runs.put(List.of(run.subject(), run.seed()), run);
     }
 
@@ -78,20 +78,20 @@ public final class SweepFile {
         return runs.get(List.of(subject, seed));
     }
 
-    /** Says what the file tells beside the runs. */
-    public synchronized void tell(Supplier<List<SweepPoint>> of) {
+    /** Sets the source of the points whose estimates are written beside the runs. */
+    public synchronized void summarise(Supplier<List<SweepPoint>> of) {
         points = of;
     }
 
-    /** Keeps a run. If many end at once, they are written together. */
+    /** Adds a run. Rewrites the file at most once a second. */
     synchronized void add(FinishedRun run) {
-        keep(run);
+        put(run);
         if (System.nanoTime() - writtenNanos > PAUSE_NANOS) {
             write();
         }
     }
 
-    /** Writes everything. A reader always finds a whole file. */
+    /** Replaces the file by a rename, so that readers never see a partial one. */
     public synchronized void write() {
         if (file == null) {
             return;

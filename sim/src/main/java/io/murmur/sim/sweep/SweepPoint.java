@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A combination of values, and what its runs showed.
+ * A combination of values and its finished runs.
  *
- * @param values by the names of their options
+ * @param values the values by option name
  */
 public record SweepPoint(Map<String, String> values, Experiment experiment, List<FinishedRun> runs) {
-    /** The figure that says whether all that was expected of a run held: 1, or else 0. */
+    /** The name of the figure that is 1 if a run passed, and 0 otherwise. */
     public static final String HELD = "held";
 
-    /** Returns a short name of everything that decides what happens in this build, but the seed. */
+    /** Returns a hash of the build and of everything else that determines the outcome, except the seed. */
     String subject() {
-        String whole = Build.VERSION + " " + RunningCode.MARK + " " + experiment.subject();
-        return UUID.nameUUIDFromBytes(whole.getBytes(StandardCharsets.UTF_8)).toString();
+        String description = Build.VERSION + " " + RunningCode.MARK + " " + experiment.subject();
+        return UUID.nameUUIDFromBytes(description.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** Returns the estimate of each figure that at least one run has. */

@@ -13,20 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A sweep as a table: a row for each combination, for people and as CSV. */
+/** Formats a sweep as text or CSV, with one row per combination. */
 public final class SweepTable {
     private final List<SweepPoint> points;
     private final List<String> options;
     private final Set<String> figures = new LinkedHashSet<>();
 
-    /** Makes the table of at least one combination. */
+    /** Creates the table of at least one combination. */
     public SweepTable(List<SweepPoint> points) {
         this.points = points;
         this.options = List.copyOf(points.getFirst().values().keySet());
         points.forEach(point -> figures.addAll(point.estimates().keySet()));
     }
 
-    /** Returns the table for people, with a mean and the way to its bounds in each cell. */
+    /** Returns the human-readable table, with a mean and its confidence interval in each cell. */
     public String text() {
         List<List<String>> rows = new ArrayList<>();
         List<String> head = new ArrayList<>(options);
@@ -72,7 +72,7 @@ public final class SweepTable {
         return String.format(Locale.ROOT, value < 1_000 ? "%.2f" : "%,.0f", value);
     }
 
-    /** Writes the table as CSV. A figure has four columns: its runs, its mean, and the bounds of the mean. */
+    /** Writes the table as CSV. Each figure has four columns: runs, mean, and lower and upper bound. */
     public void write(Path file) throws IOException {
         StringBuilder text = new StringBuilder(String.join(",", options)).append(",runs");
         figures.forEach(figure -> {

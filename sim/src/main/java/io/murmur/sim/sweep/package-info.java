@@ -1,7 +1,7 @@
 /**
- * Many runs with different values. An {@link io.murmur.sim.sweep.Axis} has the values of one option. A
- * {@link io.murmur.sim.sweep.Sweep} runs all combinations with several seeds, on all cores, and its
- * {@link io.murmur.sim.sweep.SweepFile} keeps the runs that are finished.
+ * Parameter sweeps. An {@link io.murmur.sim.sweep.Axis} lists the values of one option. A
+ * {@link io.murmur.sim.sweep.Sweep} runs all combinations with several seeds in parallel, and a
+ * {@link io.murmur.sim.sweep.SweepFile} stores the finished runs.
  */
 @NullMarked
 package io.murmur.sim.sweep;

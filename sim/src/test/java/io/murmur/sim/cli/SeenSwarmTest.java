@@ -22,7 +22,7 @@ class SeenSwarmTest {
             """;
 
     @Test
-    void theSwarmOfARunningAgentIsTheOneSimulated() throws IOException {
+    void forecastsTheSwarmOfARunningAgent() throws IOException {
         HttpServer agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         agent.createContext("/v1/network", exchange -> {
             byte[] body = NETWORK.getBytes(StandardCharsets.UTF_8);
@@ -54,7 +54,7 @@ class SeenSwarmTest {
             assertEquals(0, code, out::toString);
             assertTrue(out.toString().matches("(?s).*today +10 x agents +a zone less +2 x writes.*"), out::toString);
             assertTrue(out.toString().matches("(?s).*agents +12 +120 +6 +12\\R.*"), out::toString);
-            assertTrue(out.toString().matches("(?s).*writes a second +2.00 +2.00 +2.00 +4.00\\R.*"), out::toString);
+            assertTrue(out.toString().matches("(?s).*writes per second +2.00 +2.00 +2.00 +4.00\\R.*"), out::toString);
             assertTrue(out.toString().contains("With 120 agents, a write takes "), out::toString);
         } finally {
             agent.stop(0);

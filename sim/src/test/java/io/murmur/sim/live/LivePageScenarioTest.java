@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class LivePageScenarioTest {
     private static final int AGENTS = 500;
 
-    /** A page as a browser has it: it only knows what the events tell. */
+    /** A client that, like a browser, builds its picture from the events alone. */
     private static final class Viewer {
         private final BufferedReader events;
         private byte[] pixels = new byte[0];
@@ -43,16 +43,16 @@ class LivePageScenarioTest {
                     URI.create(page.address() + "changes").toURL().openStream(), StandardCharsets.UTF_8));
         }
 
-        /** Takes the next event. Returns its figures. */
+        /** Applies the next event and returns its data. */
         JsonNode next() throws IOException {
             last = events.readLine().substring("event: ".length());
-            JsonNode news = new ObjectMapper().readTree(events.readLine().substring("data: ".length()));
+            JsonNode data = new ObjectMapper().readTree(events.readLine().substring("data: ".length()));
             assertEquals("", events.readLine());
-            if (news.get("fresh").asBoolean()) {
-                pixels = new byte[news.get("agents").asInt()];
+            if (data.get("fresh").asBoolean()) {
+                pixels = new byte[data.get("agents").asInt()];
             }
-            apply(pixels, Base64.getDecoder().decode(news.get("changes").asText()));
-            return news;
+            apply(pixels, Base64.getDecoder().decode(data.get("changes").asText()));
+            return data;
         }
     }
 
@@ -79,21 +79,21 @@ class LivePageScenarioTest {
 
     private static void play(LivePage page, int agents, long seed) {
         Scenario update = Scenario.update(agents, 3, TimingKind.LOCKSTEP, 0);
-        RunRecorder chronicle = new RunRecorder(List.of(page.scribe()), update);
+        RunRecorder recorder = new RunRecorder(List.of(page.scribe()), update);
         Simulation.play(
                 update,
                 new Options(seed, 2, 0),
                 Progress.UNSEEN,
                 Witness.silent((first, count) -> (agent, nowNanos, event) -> {}),
-                chronicle);
+                recorder);
     }
 
     @Test
-    void aPageSeesEveryAgentAndKeepsTheLastPicture() throws IOException {
+    void aClientReceivesEveryAgentAndTheFinalPicture() throws IOException {
         Viewer viewer;
         try (LivePage page = new LivePage(0)) {
             viewer = new Viewer(page);
-            assertEquals(0, viewer.next().get("agents").asInt(), "no run has begun");
+            assertEquals(0, viewer.next().get("agents").asInt(), "no run has started");
             play(page, AGENTS, 1);
             while (viewer.next().get("holders").asInt() < AGENTS) {
                 assertEquals("picture", viewer.last);
@@ -112,7 +112,7 @@ class LivePageScenarioTest {
     }
 
     @Test
-    void changesLeadFromAnyPictureToAnyOther() {
+    void applyingTheChangesYieldsTheNewPicture() {
         Random random = new Random(7);
         for (int round = 0; round < 200; round++) {
             byte[] before = new byte[1 + random.nextInt(700)];
@@ -124,22 +124,22 @@ class LivePageScenarioTest {
             byte[] page = before.clone();
             apply(page, PixelChanges.take(before, now));
             assertArrayEquals(now, page);
-            assertArrayEquals(now, before, "it remembers what it told");
+            assertArrayEquals(now, before, "the first picture is updated in place");
         }
     }
 
     @Test
-    void onlyPagesOfThisMachineMayAsk() throws IOException {
+    void rejectsForeignHostsUnknownPathsAndAPortInUse() throws IOException {
         try (LivePage page = new LivePage(0)) {
-            assertTrue(answer(page, "/", "localhost").startsWith("HTTP/1.1 200"));
-            assertTrue(answer(page, "/", "other.example").startsWith("HTTP/1.1 403"), "a name that now leads here");
-            assertTrue(answer(page, "/etc/passwd", "localhost").startsWith("HTTP/1.1 404"));
+            assertTrue(get(page, "/", "localhost").startsWith("HTTP/1.1 200"));
+            assertTrue(get(page, "/", "other.example").startsWith("HTTP/1.1 403"), "a foreign Host header");
+            assertTrue(get(page, "/etc/passwd", "localhost").startsWith("HTTP/1.1 404"));
             int port = URI.create(page.address()).getPort();
             assertThrows(BindException.class, () -> new LivePage(port).close());
         }
     }
 
-    private static String answer(LivePage page, String path, String host) throws IOException {
+    private static String get(LivePage page, String path, String host) throws IOException {
         try (Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(), URI.create(page.address()).getPort())) {
             OutputStream out = socket.getOutputStream();

@@ -49,8 +49,8 @@ class SwarmSignalsTest {
     @RegisterExtension
     final LiveCheck live = new LiveCheck();
 
-    /** A run and what was told of it. */
-    private record Told(Result result, List<SpanData> spans) {
+    /** A run and its exported spans. */
+    private record Traced(Result result, List<SpanData> spans) {
         TracingResult tracing() {
             return result.tracing();
         }
@@ -62,18 +62,18 @@ class SwarmSignalsTest {
         }
     }
 
-    private static Told play(Scenario scenario, Choice choice, Options options, int spansMax) {
+    private static Traced play(Scenario scenario, Choice selection, Options options, int spansMax) {
         Recorder recorder = new Recorder(spansMax);
         int partitions = (scenario.places() + options.shardSize() - 1) / options.shardSize();
         RunIdentity subject = new RunIdentity(scenario.name(), options.seed(), partitions);
-        try (SwarmSignals signals = new SwarmSignals(subject, choice, null, recorder)) {
+        try (SwarmSignals signals = new SwarmSignals(subject, selection, null, recorder)) {
             Result result = Simulation.play(scenario, options, Progress.UNSEEN, signals);
-            return new Told(result, recorder.spans());
+            return new Traced(result, recorder.spans());
         }
     }
 
-    private static Told play(Scenario scenario, Choice choice) {
-        return play(scenario, choice, OPTIONS, PLENTY);
+    private static Traced play(Scenario scenario, Choice selection) {
+        return play(scenario, selection, OPTIONS, PLENTY);
     }
 
     private static Window window(long first, long last, int... agents) {
@@ -84,41 +84,41 @@ class SwarmSignalsTest {
         return new Window(set, first, last, FLAT.settings().gossip().intervalNanos());
     }
 
-    static Stream<Arguments> swarmsAndChoices() {
+    static Stream<Arguments> swarmsAndSelections() {
         return Stream.of(FLAT, LATENT, TREE)
                 .flatMap(scenario -> Stream.of(
                                 Choice.counted(), Choice.sampled(0.01), Choice.all(), Choice.of(window(1, 3, 5, 6)))
-                        .map(choice -> Arguments.of(scenario, choice)));
+                        .map(selection -> Arguments.of(scenario, selection)));
     }
 
     @ParameterizedTest
-    @MethodSource("swarmsAndChoices")
-    void operationsAndSpansAddUpAndTheRunStaysTheSame(Scenario scenario, Choice choice) {
-        Told told = play(scenario, choice);
+    @MethodSource("swarmsAndSelections")
+    void operationsAndSpansAddUpAndTheRunStaysTheSame(Scenario scenario, Choice selection) {
+        Traced traced = play(scenario, selection);
         Result silent = Simulation.play(scenario, OPTIONS, Progress.UNSEEN);
 
-        assertEquals(List.of(), told.tracing().discrepancies());
-        assertEquals(silent.violations(), told.result().violations());
-        assertEquals(silent.tracing().operations(), told.tracing().operations());
-        assertTrue(told.tracing().operations() > 10 * AGENTS);
-        assertEquals(told.spans().size(), told.tracing().spansExported());
-        assertEquals(0, told.tracing().spansDropped());
-        assertEquals(silent.runHash(), told.result().runHash());
-        Told again = play(scenario, choice, new Options(SEED, 3, 37), PLENTY);
+        assertEquals(List.of(), traced.tracing().discrepancies());
+        assertEquals(silent.violations(), traced.result().violations());
+        assertEquals(silent.tracing().operations(), traced.tracing().operations());
+        assertTrue(traced.tracing().operations() > 10 * AGENTS);
+        assertEquals(traced.spans().size(), traced.tracing().spansExported());
+        assertEquals(0, traced.tracing().spansDropped());
+        assertEquals(silent.runHash(), traced.result().runHash());
+        Traced again = play(scenario, selection, new Options(SEED, 3, 37), PLENTY);
         assertEquals(silent.runHash(), again.result().runHash());
-        assertEquals(told.tracing(), again.tracing());
-        assertEquals(told.ids(), again.ids(), "the same spans are told on any number of threads");
-        assertEquals(List.of(), undeclared(told), "nothing is told that the registry does not declare");
+        assertEquals(traced.tracing(), again.tracing());
+        assertEquals(traced.ids(), again.ids(), "the same spans are exported on any number of threads");
+        assertEquals(List.of(), undeclared(traced), "the registry declares everything exported");
     }
 
-    private List<Finding> undeclared(Told told) {
-        told.spans().forEach(live::check);
-        told.spans().stream().map(SpanData::getResource).distinct().forEach(live::check);
+    private List<Finding> undeclared(Traced traced) {
+        traced.spans().forEach(live::check);
+        traced.spans().stream().map(SpanData::getResource).distinct().forEach(live::check);
         return live.findings().stream().filter(Finding::violation).toList();
     }
 
     @Test
-    void everyOperationIsASpanWhereAllAreAskedFor() {
+    void modeAllCreatesASpanForEveryOperation() {
         for (Scenario scenario : List.of(FLAT, TREE)) {
             TracingResult tracing = play(scenario, Choice.all()).tracing();
             assertEquals(tracing.operations(), tracing.spansEnded());
@@ -128,8 +128,8 @@ class SwarmSignalsTest {
         }
     }
 
-    private static long counted(Told told, String name, Map<String, String> attributes) {
-        return told.tracing().metrics().stream()
+    private static long counted(Traced traced, String name, Map<String, String> attributes) {
+        return traced.tracing().metrics().stream()
                 .filter(metric ->
                         metric.name().equals(name) && metric.attributes().equals(attributes))
                 .mapToLong(metric -> metric instanceof Metric.Count count ? count.value() : 0)
@@ -137,54 +137,54 @@ class SwarmSignalsTest {
     }
 
     @Test
-    void noneIsASpanWhereTheyAreOnlyCounted() {
-        Told told = play(FLAT, Choice.counted());
-        assertEquals(0, told.tracing().spansCreated());
-        assertEquals(List.of(), told.spans());
-        long rounds = counted(told, MurmurMetrics.GOSSIP_ROUNDS.name(), Map.of());
-        assertEquals(AGENTS * told.result().elapsedRounds(), rounds, "every agent gossips in every round");
+    void modeCountedCreatesNoSpans() {
+        Traced traced = play(FLAT, Choice.counted());
+        assertEquals(0, traced.tracing().spansCreated());
+        assertEquals(List.of(), traced.spans());
+        long rounds = counted(traced, MurmurMetrics.GOSSIP_ROUNDS.name(), Map.of());
+        assertEquals(AGENTS * traced.result().elapsedRounds(), rounds, "every agent gossips in every round");
     }
 
     @Test
-    void theSampleIsBoundedPerNameAndInAll() {
-        Told told = play(FLAT, Choice.all());
-        Map<String, Long> perName = told.spans().stream()
+    void theSampleIsBoundedPerNameAndInTotal() {
+        Traced traced = play(FLAT, Choice.all());
+        Map<String, Long> perName = traced.spans().stream()
                 .collect(Collectors.groupingBy(span -> span.getName() + span.getKind(), Collectors.counting()));
         Map<String, Long> red =
-                told.tracing().red().stream().collect(Collectors.toMap(each -> each.name() + each.kind(), Red::count));
+                traced.tracing().red().stream().collect(Collectors.toMap(each -> each.name() + each.kind(), Red::count));
         assertEquals(red.keySet(), perName.keySet());
         perName.forEach((name, count) ->
                 assertEquals(Math.min(red.getOrDefault(name, 0L), SpanLedger.SAMPLE_PER_NAME), count, name));
-        assertTrue(told.spans().size() <= SpanLedger.SAMPLE_MAX);
+        assertTrue(traced.spans().size() <= SpanLedger.SAMPLE_MAX);
     }
 
     @Test
-    void failedOperationsAreErrorsOfTheirName() {
-        Told told = play(FLAT, Choice.all());
-        Red exchanges = told.tracing().red().stream()
+    void failedExchangesAreCountedAsErrors() {
+        Traced traced = play(FLAT, Choice.all());
+        Red exchanges = traced.tracing().red().stream()
                 .filter(red -> red.name().equals("exchange") && red.kind() == SpanKind.CLIENT)
                 .findFirst()
                 .orElseThrow();
         String outcome = MurmurAttributes.EXCHANGE_OUTCOME.getKey();
-        long unanswered = counted(told, MurmurMetrics.GOSSIP_EXCHANGES.name(), Map.of(outcome, "unanswered"));
+        long unanswered = counted(traced, MurmurMetrics.GOSSIP_EXCHANGES.name(), Map.of(outcome, "unanswered"));
         assertTrue(exchanges.errors() > 0, "exchanges were lost");
-        assertTrue(exchanges.errors() <= unanswered, "one span for all that one round left unanswered");
+        assertTrue(exchanges.errors() <= unanswered, "a round's unanswered exchanges share one span");
     }
 
     @Test
-    void bothEndsOfASampledExchangeAreToldEachByItsOwnAgent() {
+    void eachEndOfASampledExchangeIsReportedByItsOwnAgent() {
         List<SpanData> spans = play(FLAT, Choice.sampled(0.02)).spans();
         Map<String, SpanData> byId =
                 spans.stream().collect(Collectors.toMap(SpanData::getSpanId, Function.identity(), (a, b) -> a));
-        List<SpanData> answers = spans.stream()
+        List<SpanData> responses = spans.stream()
                 .filter(span -> span.getKind() == SpanKind.SERVER && byId.containsKey(span.getParentSpanId()))
                 .toList();
-        assertFalse(answers.isEmpty());
-        for (SpanData answer : answers) {
-            SpanData question = byId.getOrDefault(answer.getParentSpanId(), answer);
-            assertEquals(question.getTraceId(), answer.getTraceId());
-            assertEquals(agent(answer), question.getAttributes().get(MurmurAttributes.PEER_ID));
-            assertEquals(agent(question), answer.getAttributes().get(MurmurAttributes.PEER_ID));
+        assertFalse(responses.isEmpty());
+        for (SpanData response : responses) {
+            SpanData request = byId.getOrDefault(response.getParentSpanId(), response);
+            assertEquals(request.getTraceId(), response.getTraceId());
+            assertEquals(agent(response), request.getAttributes().get(MurmurAttributes.PEER_ID));
+            assertEquals(agent(request), response.getAttributes().get(MurmurAttributes.PEER_ID));
         }
     }
 
@@ -212,21 +212,21 @@ class SwarmSignalsTest {
     }
 
     @Test
-    void whatAReceiverRefusesIsCountedAsDropped() {
+    void rejectedSpansAreCountedAsDropped() {
         TracingResult tracing = play(FLAT, Choice.sampled(1), OPTIONS, 1_000).tracing();
         assertTrue(tracing.spansDropped() > 0);
         assertTrue(tracing.spansExported() <= 1_000);
         assertEquals(List.of(), tracing.discrepancies());
     }
 
-    /** The SDK complains of everything that is closed twice. */
+    /** The SDK logs a warning when something is closed twice. */
     @Test
-    void whatAllPartitionsShareIsClosedOnce() {
-        List<LogRecord> complaints = new ArrayList<>();
+    void sharedStateIsClosedOnce() {
+        List<LogRecord> warnings = new ArrayList<>();
         Handler handler = new StreamHandler() {
             @Override
-            public void publish(LogRecord complaint) {
-                complaints.add(complaint);
+            public void publish(LogRecord warning) {
+                warnings.add(warning);
             }
         };
         Logger sdk = Logger.getLogger("io.opentelemetry.sdk");
@@ -236,6 +236,6 @@ class SwarmSignalsTest {
         } finally {
             sdk.removeHandler(handler);
         }
-        assertEquals(List.of(), complaints);
+        assertEquals(List.of(), warnings);
     }
 }

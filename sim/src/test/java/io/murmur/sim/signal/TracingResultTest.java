@@ -27,13 +27,13 @@ class TracingResultTest {
     }
 
     @Test
-    void accountsThatAddUpAreNotComplainedOf() {
+    void balancedCountsHaveNoDiscrepancies() {
         assertEquals(List.of(), sampled(100, 100, 60, 40, 40, 30, 3).discrepancies());
         assertEquals(List.of(), TracingResult.off(100).discrepancies());
     }
 
     @Test
-    void anyAccountThatDoesNotAddUpIsComplainedOf() {
+    void eachUnbalancedCountIsADiscrepancy() {
         List<TracingResult> wrong = List.of(
                 sampled(100, 99, 60, 40, 40, 30, 3),
                 sampled(101, 101, 60, 40, 40, 30, 3),
@@ -45,7 +45,7 @@ class TracingResultTest {
     }
 
     @Test
-    void aModeThatDoesNotWhatItSaysIsComplainedOf() {
+    void countsThatContradictTheModeAreADiscrepancy() {
         for (TracingMode mode : List.of(TracingMode.OFF, TracingMode.COUNTED, TracingMode.ALL)) {
             TracingResult tracing = new TracingResult(mode, 100, 100, 60, 40, 40, 30, 3, 7, RED, List.of());
             assertFalse(tracing.discrepancies().isEmpty(), mode::name);

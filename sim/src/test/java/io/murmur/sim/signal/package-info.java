@@ -1,4 +1,4 @@
-/** What the simulator emits, held against the registry. */
+/** Checks the simulator's telemetry against the registry. */
 @NullMarked
 package io.murmur.sim.signal;
 

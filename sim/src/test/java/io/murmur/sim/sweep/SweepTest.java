@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SweepTest {
     private final Set<String> ran = ConcurrentHashMap.newKeySet();
 
-    /** The sum of a value and the seed. Multiples of three are never reached. */
+    /** Reports the sum of a value and the seed, and omits it if it is a multiple of three. */
     private record Sum(int value, Set<String> ran) implements Experiment {
         @Override
         public long bytes() {
@@ -67,8 +67,8 @@ class SweepTest {
     }
 
     @Test
-    void aSweepGoesOnWhereItEnded(@TempDir Path folder) throws IOException {
-        Path json = folder.resolve("sweep.json");
+    void aResumedSweepSkipsFinishedRuns(@TempDir Path directory) throws IOException {
+        Path json = directory.resolve("sweep.json");
         SweepFile before = SweepFile.open(json);
         sweep("value=1..2", 3).play(before, (done, all) -> {});
         before.write();
@@ -83,9 +83,9 @@ class SweepTest {
     }
 
     @Test
-    void anotherFileIsNotOverwritten(@TempDir Path folder) throws IOException {
+    void rejectsAFileThatIsNotASweepResult(@TempDir Path directory) throws IOException {
         for (String text : List.of("{\"agents\": 3}", "agents: 3")) {
-            Path other = Files.writeString(folder.resolve("other.json"), text);
+            Path other = Files.writeString(directory.resolve("other.json"), text);
             assertThrows(IllegalArgumentException.class, () -> SweepFile.open(other));
         }
     }
@@ -100,9 +100,9 @@ class SweepTest {
         assertTrue(new SweepTable(sweep.points()).text().contains("(3 runs)"));
     }
 
-    /** Three values whose bounds can be looked up: 4 ± 4.303 * 2 / sqrt(3). */
+    /** The interval of these three values follows from a t table: 4 ± 4.303 * 2 / sqrt(3). */
     @Test
-    void boundsAreThoseOfStudent() {
+    void confidenceIntervalsMatchTheTables() {
         Estimate estimate = Estimate.of(List.of(2.0, 4.0, 6.0));
         assertEquals(4.968, estimate.high() - estimate.mean(), 0.001);
         assertEquals(12.706, Estimate.quantile(1), 0.001);
