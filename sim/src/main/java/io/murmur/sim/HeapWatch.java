@@ -30,11 +30,11 @@ final class HeapWatch {
         long collected = ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionTime)
                 .sum();
-        look(ManagementFactory.getRuntimeMXBean().getUptime(), collected);
+        check(ManagementFactory.getRuntimeMXBean().getUptime(), collected);
     }
 
     /** Checks the GC overhead since the previous call. Both arguments are totals since JVM start. */
-    void look(long uptimeMillis, long collectedMillis) {
+    void check(long uptimeMillis, long collectedMillis) {
         long percent = 100 * (collectedMillis - lastCollectedMillis) / (uptimeMillis - lastUptimeMillis);
         lastUptimeMillis = uptimeMillis;
         lastCollectedMillis = collectedMillis;

@@ -13,11 +13,11 @@ class HeapWatchTest {
         List<String> lines = new ArrayList<>();
         HeapWatch watch = new HeapWatch(lines::add);
 
-        watch.look(600_000, 60_000);
+        watch.check(600_000, 60_000);
         assertEquals(List.of(), lines);
 
-        watch.look(630_000, 87_000);
-        watch.look(660_000, 116_000);
+        watch.check(630_000, 87_000);
+        watch.check(660_000, 116_000);
         assertEquals(1, lines.size());
         assertTrue(lines.getFirst().contains("90 %"), lines.getFirst());
     }

@@ -22,8 +22,8 @@ public final class AgentsFile implements RunListener {
     private final CsvFile table;
     private final int updateColumns;
     private AgentTraffic traffic = new AgentTraffic(0);
-    private Delays delays = new Delays(0, 0);
-    private Lives lifecycles = new Lives(0);
+    private UpdateDelays delays = new UpdateDelays(0, 0);
+    private LifecycleTracker lifecycles = new LifecycleTracker(0);
 
     /**
      * Creates the file.
@@ -38,11 +38,11 @@ public final class AgentsFile implements RunListener {
     }
 
     @Override
-    public void prepares(Scenario scenario) {
+    public void onPrepare(Scenario scenario) {
         int places = scenario.places();
         traffic = new AgentTraffic(places);
-        delays = new Delays(places, updateColumns);
-        lifecycles = new Lives(places);
+        delays = new UpdateDelays(places, updateColumns);
+        lifecycles = new LifecycleTracker(places);
     }
 
     @Override
@@ -51,22 +51,22 @@ public final class AgentsFile implements RunListener {
     }
 
     @Override
-    public void wrote(WrittenUpdate update) {
-        delays.wrote();
+    public void onWrite(WrittenUpdate update) {
+        delays.onWrite();
     }
 
     @Override
-    public void took(WrittenUpdate update, int agent, long from, long nowNanos) {
-        delays.took(update, agent, nowNanos);
+    public void onApply(WrittenUpdate update, int agent, long from, long nowNanos) {
+        delays.onApply(update, agent, nowNanos);
     }
 
     @Override
-    public void passed(Swarm swarm) {
-        lifecycles.look(swarm, _ -> {});
+    public void onRoundEnd(Swarm swarm) {
+        lifecycles.poll(swarm, _ -> {});
     }
 
     @Override
-    public void ends(Swarm swarm) {
+    public void onFinish(Swarm swarm) {
         for (int agent = 0; agent < swarm.places(); agent++) {
             table.row(row(swarm, agent));
         }
@@ -80,16 +80,16 @@ public final class AgentsFile implements RunListener {
         cells.add(agent);
         cells.add(swarm.plan().conditions().regions().of(agent));
         cells.add(group(swarm.agent(agent)));
-        cells.add(Lives.state(swarm, agent));
+        cells.add(LifecycleTracker.state(swarm, agent));
         cells.add(lifecycles.crashes(agent));
         cells.add(traffic.sent(agent));
         cells.add(traffic.bytesSent(agent));
         cells.add(traffic.received(agent));
         cells.add(traffic.bytesReceived(agent));
         cells.add(delays.count(agent));
-        cells.add(updated ? CsvFile.millis(delays.least(agent)) : null);
+        cells.add(updated ? CsvFile.millis(delays.min(agent)) : null);
         cells.add(updated ? CsvFile.millis(delays.mean(agent)) : null);
-        cells.add(updated ? CsvFile.millis(delays.most(agent)) : null);
+        cells.add(updated ? CsvFile.millis(delays.max(agent)) : null);
         for (int update = 1; update <= updateColumns; update++) {
             long delay = delays.of(agent, update);
             cells.add(delay < 0 ? null : CsvFile.millis(delay));

@@ -42,7 +42,7 @@ final class Arrivals {
      * @param startNanos the start of the round
      * @param now the number of live agents that have the update at its end
      */
-    void end(long startNanos, long now, Points points) {
+    void finishRound(long startNanos, long now, Points points) {
         long before = Math.min(holders, now - arrived());
         if (!started || before != holders) {
             points.add(startNanos, before);

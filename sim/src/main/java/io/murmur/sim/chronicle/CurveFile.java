@@ -19,20 +19,20 @@ public final class CurveFile implements RunListener {
     }
 
     @Override
-    public void begins(Swarm swarm) {
+    public void onStart(Swarm swarm) {
         seed = swarm.plan().seed();
         intervalNanos = swarm.plan().settings().gossip().intervalNanos();
     }
 
     @Override
-    public void held(WrittenUpdate update, long sinceNanos, long holders, long live) {
+    public void onProgress(WrittenUpdate update, long sinceNanos, long holders, long live) {
         BigDecimal rounds = BigDecimal.valueOf(sinceNanos)
                 .divide(BigDecimal.valueOf(intervalNanos), ROUND_DIGITS, RoundingMode.HALF_UP);
         table.row(seed, update.number(), CsvFile.plain(rounds), CsvFile.millis(sinceNanos), holders, live);
     }
 
     @Override
-    public void passed(Swarm swarm) {
+    public void onRoundEnd(Swarm swarm) {
         table.flush();
     }
 

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
 final class DeathLog {
     private final Map<Integer, Death> latest = new ConcurrentHashMap<>();
     private final List<Death> all = new ArrayList<>();
-    private final LongAdder believed = new LongAdder();
-    private final LongAdder wrong = new LongAdder();
+    private final LongAdder declarations = new LongAdder();
+    private final LongAdder falsePositives = new LongAdder();
 
     /** One crash, with the times of its first and last detection. */
     private static final class Death {
@@ -40,12 +40,12 @@ final class DeathLog {
      */
     public record Wave(double atMillis, int agents, int known, double firstMillis, double lastMillis) {}
 
-    void saw(long nowNanos, Event event) {
+    void onEvent(long nowNanos, Event event) {
         if (event instanceof Event.MemberChanged change && change.member().status() == Status.DEAD) {
-            believed.increment();
+            declarations.increment();
             Death death = latest.get(Population.indexOf(change.member().address()));
             if (death == null) {
-                wrong.increment();
+                falsePositives.increment();
             } else {
                 death.first.accumulateAndGet(nowNanos, Math::min);
                 death.last.accumulateAndGet(nowNanos, Math::max);
@@ -60,13 +60,13 @@ final class DeathLog {
     }
 
     /** Returns how many times one agent has declared another dead. */
-    long believed() {
-        return believed.sum();
+    long declarations() {
+        return declarations.sum();
     }
 
     /** Returns how many of those declarations concerned an agent that had never crashed. */
-    long wrong() {
-        return wrong.sum();
+    long falsePositives() {
+        return falsePositives.sum();
     }
 
     /** Returns the crashes in chronological order. */
@@ -83,11 +83,11 @@ final class DeathLog {
             long last =
                     known.stream().mapToLong(death -> death.last.get()).max().orElse(-1);
             result.add(new Wave(
-                    Moment.millis(nanos - startNanos),
+                    Durations.millis(nanos - startNanos),
                     deaths.size(),
                     known.size(),
-                    first < 0 ? -1 : Moment.millis(first - nanos),
-                    last < 0 ? -1 : Moment.millis(last - nanos)));
+                    first < 0 ? -1 : Durations.millis(first - nanos),
+                    last < 0 ? -1 : Durations.millis(last - nanos)));
         });
         return result;
     }

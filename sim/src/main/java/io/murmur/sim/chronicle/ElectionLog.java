@@ -26,15 +26,15 @@ final class ElectionLog {
      */
     public record Won(double atMillis, int level, String group, int agent, long term, double candidacyMillis) {}
 
-    void saw(int agent, long sinceNanos, Event event) {
+    void onEvent(int agent, long sinceNanos, Event event) {
         if (event instanceof TreeEvent.Elected(int level, long group, ElectionEvent.BecameLeader leader)) {
             add(new Won(
-                    Moment.millis(sinceNanos),
+                    Durations.millis(sinceNanos),
                     level,
                     HexFormat.of().toHexDigits(group),
                     agent,
                     leader.term(),
-                    Moment.millis(leader.candidacyNanos())));
+                    Durations.millis(leader.candidacyNanos())));
         }
     }
 

@@ -7,18 +7,18 @@ import io.murmur.sim.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records one aspect of a run. Worker threads call {@link #took} and {@link #saw} concurrently, but never for the same
+ * Records one aspect of a run. Worker threads call {@link #onApply} and {@link #onEvent} concurrently, but never for the same
  * agent. All other methods are called between rounds.
  */
 public interface RunListener extends AutoCloseable {
     /** Called before the swarm of a run is built. */
-    default void prepares(Scenario scenario) {}
+    default void onPrepare(Scenario scenario) {}
 
     /** Called before the first round. */
-    default void begins(Swarm swarm) {}
+    default void onStart(Swarm swarm) {}
 
     /** Called when an update is written. */
-    default void wrote(WrittenUpdate update) {}
+    default void onWrite(WrittenUpdate update) {}
 
     /**
      * Called when an agent, including the writer, applies an update. An agent that restarts without its state may apply
@@ -26,10 +26,10 @@ public interface RunListener extends AutoCloseable {
      *
      * @param from the sender's id; 0 for the writer
      */
-    default void took(WrittenUpdate update, int agent, long from, long nowNanos) {}
+    default void onApply(WrittenUpdate update, int agent, long from, long nowNanos) {}
 
     /** Called for each event of an agent, except the ends of exchanges. */
-    default void saw(int agent, long nowNanos, Event event) {}
+    default void onEvent(int agent, long nowNanos, Event event) {}
 
     /** Returns a sink for the agents' datagrams, or null if none is needed. */
     default @Nullable DatagramSink datagrams() {
@@ -41,13 +41,13 @@ public interface RunListener extends AutoCloseable {
      *
      * @param sinceNanos time since the write
      */
-    default void held(WrittenUpdate update, long sinceNanos, long holders, long live) {}
+    default void onProgress(WrittenUpdate update, long sinceNanos, long holders, long live) {}
 
     /** Called after each round. */
-    default void passed(Swarm swarm) {}
+    default void onRoundEnd(Swarm swarm) {}
 
     /** Called after the last round. */
-    default void ends(Swarm swarm) {}
+    default void onFinish(Swarm swarm) {}
 
     /** Called after the last run. */
     @Override

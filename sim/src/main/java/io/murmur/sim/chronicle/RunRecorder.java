@@ -53,7 +53,7 @@ public final class RunRecorder implements Chronicler {
      */
     public RunRecorder(List<RunListener> listeners, Scenario scenario) {
         this.listeners = List.copyOf(listeners);
-        listeners.forEach(listener -> listener.prepares(scenario));
+        listeners.forEach(listener -> listener.onPrepare(scenario));
     }
 
     /** The event sink of one shard. */
@@ -73,12 +73,12 @@ public final class RunRecorder implements Chronicler {
                     if (arrivals != null) {
                         arrivals.add(nowNanos - roundStartNanos);
                     }
-                    listeners.forEach(listener -> listener.took(tracked.update, agent, applied.from(), nowNanos));
+                    listeners.forEach(listener -> listener.onApply(tracked.update, agent, applied.from(), nowNanos));
                 }
             } else if (event instanceof Event.EntryWritten written) {
                 write(written.entry(), agent, nowNanos);
             }
-            listeners.forEach(listener -> listener.saw(agent, nowNanos, event));
+            listeners.forEach(listener -> listener.onEvent(agent, nowNanos, event));
         }
 
         @Override
@@ -95,8 +95,8 @@ public final class RunRecorder implements Chronicler {
     private void write(Entry entry, int writer, long nowNanos) {
         WrittenUpdate update = new WrittenUpdate(entry, numbers.incrementAndGet(), writer, nowNanos);
         updates.put(EntryId.of(entry), new Tracked(update, new Arrivals(intervalNanos, stepNanos)));
-        listeners.forEach(listener -> listener.wrote(update));
-        listeners.forEach(listener -> listener.took(update, writer, 0, nowNanos));
+        listeners.forEach(listener -> listener.onWrite(update));
+        listeners.forEach(listener -> listener.onApply(update, writer, 0, nowNanos));
     }
 
     @Override
@@ -113,7 +113,7 @@ public final class RunRecorder implements Chronicler {
         intervalNanos = swarm.plan().settings().gossip().intervalNanos();
         stepNanos = swarm.plan().timing() == TimingKind.LOCKSTEP ? intervalNanos : STEP_NANOS;
         roundStartNanos = swarm.nowNanos();
-        listeners.forEach(listener -> listener.begins(swarm));
+        listeners.forEach(listener -> listener.onStart(swarm));
     }
 
     @Override
@@ -124,10 +124,11 @@ public final class RunRecorder implements Chronicler {
             return;
         }
         WrittenUpdate update = tracked.update;
-        arrivals.end(
+        arrivals.finishRound(
                 roundStartNanos,
                 holders,
-                (nanos, now) -> listeners.forEach(listener -> listener.held(update, nanos - update.nanos(), now, live)));
+                (nanos, now) ->
+                        listeners.forEach(listener -> listener.onProgress(update, nanos - update.nanos(), now, live)));
         if (holders == 0 || holders == live) {
             tracked.arrivals = null;
         }
@@ -136,11 +137,11 @@ public final class RunRecorder implements Chronicler {
     @Override
     public void passed(Swarm swarm) {
         roundStartNanos = swarm.nowNanos();
-        listeners.forEach(listener -> listener.passed(swarm));
+        listeners.forEach(listener -> listener.onRoundEnd(swarm));
     }
 
     @Override
     public void ends(Swarm swarm) {
-        listeners.forEach(listener -> listener.ends(swarm));
+        listeners.forEach(listener -> listener.onFinish(swarm));
     }
 }

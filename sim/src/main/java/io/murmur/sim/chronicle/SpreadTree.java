@@ -27,7 +27,7 @@ final class SpreadTree {
     }
 
     /** Records that an agent received the update from the agent with id {@code from}. Only the first receipt counts. */
-    void took(int agent, long from, long nowNanos) {
+    void onApply(int agent, long from, long nowNanos) {
         if (micros[agent] == NEVER) {
             sources[agent] = from;
             micros[agent] = (int) Math.min(Integer.MAX_VALUE, (nowNanos - update.nanos()) / NANOS_PER_MICRO);
@@ -76,7 +76,7 @@ final class SpreadTree {
     }
 
     /** Returns how many agents received the update from the agent with this id before the given time. */
-    int told(long id, long beforeNanos) {
+    int servedBy(long id, long beforeNanos) {
         int count = 0;
         for (int agent = 0; agent < micros.length; agent++) {
             count += has(agent) && sources[agent] == id && nanos(agent) < beforeNanos ? 1 : 0;

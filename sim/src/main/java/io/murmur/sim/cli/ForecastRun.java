@@ -41,13 +41,13 @@ final class ForecastRun {
     }
 
     /** Runs all simulations, using the same seeds for each swarm. */
-    void play(long seed, int threads) throws IOException {
+    void run(long seed, int threads) throws IOException {
         Thread interrupted = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
             for (Map.Entry<String, SwarmSpec> each : swarms.entrySet()) {
                 for (int run = 0; run < runs; run++) {
-                    add(each.getKey(), Forecaster.of(each.getValue(), ForecastPlan.USUAL, seed + run, threads));
+                    add(each.getKey(), Forecaster.of(each.getValue(), ForecastPlan.DEFAULT, seed + run, threads));
                 }
             }
             printOnce();

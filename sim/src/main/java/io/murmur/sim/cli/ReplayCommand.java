@@ -7,8 +7,8 @@ import io.murmur.sim.run.Chronicler;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.scenario.Scenario;
-import io.murmur.sim.signal.Choice;
-import io.murmur.sim.signal.Recorder;
+import io.murmur.sim.signal.SpanRecorder;
+import io.murmur.sim.signal.SpanSelection;
 import io.murmur.sim.signal.SwarmSignals;
 import io.murmur.sim.signal.Window;
 import java.io.IOException;
@@ -33,9 +33,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
-        description =
-                "Repeats a simulation with its original options and shows every operation of the selected agents"
-+ " and rounds as a span, grouped by trace.",
+        description = "Repeats a simulation with its original options and shows every operation of the selected agents"
+                + " and rounds as a span, grouped by trace.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the run hash matches, if one was given, and all spans were shown",
@@ -95,14 +94,14 @@ final class ReplayCommand implements Callable<Integer> {
         }
         swarm.check("--swarm", size);
         if (hash != null && !HASH.matcher(hash).matches()) {
-            throw swarm.wrong("--hash " + hash + " must be 16 hexadecimal digits");
+            throw swarm.usageError("--hash " + hash + " must be 16 hexadecimal digits");
         }
         Scenario chosen = swarm.scenario(size);
         Options options = swarm.options(swarm.seed(chosen));
         Window window = window(chosen);
-        Recorder recorder = new Recorder(SPANS_MAX);
-        try (SwarmSignals signals =
-                new SwarmSignals(swarm.subject(chosen, options), Choice.of(window), swarm.receiver(), recorder)) {
+        SpanRecorder recorder = new SpanRecorder(SPANS_MAX);
+        try (SwarmSignals signals = new SwarmSignals(
+                swarm.identity(chosen, options), SpanSelection.of(window), swarm.receiver(), recorder)) {
             Result result = swarm.play(chosen, options, signals, Chronicler.NONE);
             return show(result, chosen.places(), window, recorder);
         }
@@ -112,11 +111,11 @@ final class ReplayCommand implements Callable<Integer> {
     private void checkOrder() {
         CommandSpec run = spec().parent();
         if (run != null && !run.commandLine().getParseResult().matchedOptions().isEmpty()) {
-            throw swarm.wrong("options must follow `replay`");
+            throw swarm.usageError("options must follow `replay`");
         }
     }
 
-    private int show(Result result, int places, Window window, Recorder recorder) {
+    private int show(Result result, int places, Window window, SpanRecorder recorder) {
         if (swarm.otlp == null) {
             new TraceTree(out(), window, result.options().seed(), places).print(recorder.spans());
         }
@@ -155,7 +154,7 @@ final class ReplayCommand implements Callable<Integer> {
             size = size == null ? origin.agents() : size;
             hash = hash == null ? origin.runHash() : hash;
         } catch (IOException | IllegalArgumentException unusable) {
-            throw swarm.wrong("--of " + file + " is not a simulation result: " + unusable.getMessage());
+            throw swarm.usageError("--of " + file + " is not a simulation result: " + unusable.getMessage());
         }
     }
 
@@ -164,7 +163,7 @@ final class ReplayCommand implements Callable<Integer> {
         for (String each : agents) {
             int[] range = range("--agents", each);
             if (range[1] >= chosen.places()) {
-                throw swarm.wrong("--agents " + each + ": indices must be between 0 and " + (chosen.places() - 1));
+                throw swarm.usageError("--agents " + each + ": indices must be between 0 and " + (chosen.places() - 1));
             }
             chosenAgents.set(range[0], range[1] + 1);
         }
@@ -176,12 +175,12 @@ final class ReplayCommand implements Callable<Integer> {
     private int[] range(String option, String text) {
         Matcher matcher = RANGE.matcher(text.strip());
         if (!matcher.matches()) {
-            throw swarm.wrong(option + " " + text + " is neither a number nor a range such as 3..5");
+            throw swarm.usageError(option + " " + text + " is neither a number nor a range such as 3..5");
         }
         int first = Integer.parseInt(matcher.group(1));
         int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
         if (last < first) {
-            throw swarm.wrong(option + " " + text + " ends before it starts");
+            throw swarm.usageError(option + " " + text + " ends before it starts");
         }
         return new int[] {first, last};
     }

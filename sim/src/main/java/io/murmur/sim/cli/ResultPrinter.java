@@ -21,7 +21,7 @@ final class ResultPrinter {
     private final PrintWriter out;
     private final RunRequest request;
     private final @Nullable Path json;
-    private final RecordOptions records;
+    private final RecordingOptions records;
     private final List<Result> results = new ArrayList<>();
     private boolean printed;
 
@@ -31,7 +31,7 @@ final class ResultPrinter {
      * @param json the file for the JSON results, or null
      * @param records receives the results for the HTML report
      */
-    ResultPrinter(PrintWriter out, RunRequest request, @Nullable Path json, RecordOptions records) {
+    ResultPrinter(PrintWriter out, RunRequest request, @Nullable Path json, RecordingOptions records) {
         this.out = out;
         this.request = request;
         this.json = json;
@@ -72,7 +72,7 @@ final class ResultPrinter {
     }
 
     /** Prints and writes the results. Returns whether all runs passed. */
-    synchronized boolean tell() {
+    synchronized boolean finish() {
         if (!printed && !results.isEmpty()) {
             printed = true;
             print();
@@ -90,7 +90,7 @@ final class ResultPrinter {
         if (!printed) {
             out.printf("%nInterrupted after %d of %d runs.%n", results.size(), request.runs());
             out.flush();
-            tell();
+            finish();
         }
     }
 

@@ -30,7 +30,7 @@ final class RumorModel {
     RumorModel(Scenario scenario, long seed) {
         this.scenario = scenario;
         this.seed = seed;
-        this.contacts = scenario.fanout() == 0 ? SwarmOptions.FANOUT_USUAL : scenario.fanout();
+        this.contacts = scenario.fanout() == 0 ? SwarmOptions.FANOUT_DEFAULT : scenario.fanout();
     }
 
     /** Returns a feature of the scenario that the model does not support, or null. */

@@ -38,7 +38,7 @@ final class ShrinkOptions {
 
     /** Returns a usage error, or null if the options are valid. */
     @Nullable
-    String mistake() {
+    String validate() {
         if (file == null) {
             return seconds == null ? null : "--shrink-seconds needs --shrink";
         }

@@ -9,7 +9,7 @@ import io.murmur.sim.run.SavedRun;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.PrintedScenario;
 import io.murmur.sim.scenario.Scenario;
-import io.murmur.sim.signal.Choice;
+import io.murmur.sim.signal.SpanSelection;
 import io.murmur.sim.signal.SwarmSignals;
 import io.murmur.sim.signal.TracingMode;
 import io.murmur.sim.signal.Witness;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         subcommands = {ReplayCommand.class, DecideCommand.class},
         description =
                 "Simulates up to millions of agents in one process, running the agent's protocol code on a virtual"
-+ " network in virtual time. A seed gives the same run on any number of threads.",
+                        + " network in virtual time. A seed gives the same run on any number of threads.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every invariant and expectation held",
@@ -57,9 +57,8 @@ public final class SimCommand implements Callable<Integer> {
     @Option(
             names = "--agents",
             paramLabel = "N",
-            description =
-                    "Number of agents; the final number if a fraction joins each round. Default 1,000,000, or the"
-+ " scenario's.")
+            description = "Number of agents; the final number if a fraction joins each round. Default 1,000,000, or the"
+                    + " scenario's.")
     @Nullable
     Integer agents;
 
@@ -97,13 +96,14 @@ public final class SimCommand implements Callable<Integer> {
     SnapshotOptions snapshots = new SnapshotOptions();
 
     @Mixin
-    RecordOptions records = new RecordOptions();
+    RecordingOptions records = new RecordingOptions();
 
     @Option(
             names = "--tracing",
             paramLabel = "MODE",
-            description = "off (default); counted: metrics only; sampled (default with --otlp): metrics, and spans for a"
-+ " fraction of the traces; all: a span for every operation, with a bounded sample exported.")
+            description =
+                    "off (default); counted: metrics only; sampled (default with --otlp): metrics, and spans for a"
+                            + " fraction of the traces; all: a span for every operation, with a bounded sample exported.")
     @Nullable
     TracingMode tracing;
 
@@ -126,8 +126,8 @@ public final class SimCommand implements Callable<Integer> {
             return print();
         }
         check();
-        if (whatIf.isAsked()) {
-            return new WhatIf(swarm, whatIf, agents, runs, json).answer(out(), err()) ? 0 : 1;
+        if (whatIf.isRequested()) {
+            return new WhatIf(swarm, whatIf, agents, runs, json).run(out(), err()) ? 0 : 1;
         }
         Scenario restored = snapshots.scenario(swarm, err());
         Scenario chosen = restored == null ? swarm.scenario(agents) : restored;
@@ -140,7 +140,7 @@ public final class SimCommand implements Callable<Integer> {
     /** Prints the annotated scenario. Other options are rejected because the output would not reflect them. */
     private int print() {
         if (spec().commandLine().getParseResult().matchedOptions().size() > 1) {
-            throw swarm.wrong("--print-scenario cannot be combined with other options");
+            throw swarm.usageError("--print-scenario cannot be combined with other options");
         }
         out().print(PrintedScenario.text());
         out().flush();
@@ -149,18 +149,18 @@ public final class SimCommand implements Callable<Integer> {
 
     private void check() {
         if (runs < 1 || runs > 1_000_000) {
-            throw swarm.wrong("--runs " + runs + " must be between 1 and 1000000");
+            throw swarm.usageError("--runs " + runs + " must be between 1 and 1000000");
         }
         swarm.check("--agents", agents);
         if (!(spans >= 0 && spans <= 1)) {
-            throw swarm.wrong("--spans " + spans + " must be between 0 and 1");
+            throw swarm.usageError("--spans " + spans + " must be between 0 and 1");
         }
         if (tracing == TracingMode.OFF && swarm.otlp != null) {
-            throw swarm.wrong("--tracing off cannot be combined with --otlp");
+            throw swarm.usageError("--tracing off cannot be combined with --otlp");
         }
-        String error = shrink.mistake();
+        String error = shrink.validate();
         if (error != null) {
-            throw swarm.wrong(error);
+            throw swarm.usageError(error);
         }
         whatIf.check(spec().commandLine());
         snapshots.check(spec().commandLine(), runs);
@@ -172,10 +172,10 @@ public final class SimCommand implements Callable<Integer> {
             files.put("--json", json);
         }
         if (records.live != null && (records.live < 0 || records.live > PORT_MAX)) {
-            throw swarm.wrong("--live " + records.live + " must be between 0 and " + PORT_MAX);
+            throw swarm.usageError("--live " + records.live + " must be between 0 and " + PORT_MAX);
         }
         ResultPrinter.check(files).ifPresent(obstacle -> {
-            throw swarm.wrong(obstacle);
+            throw swarm.usageError(obstacle);
         });
     }
 
@@ -200,18 +200,18 @@ public final class SimCommand implements Callable<Integer> {
         ResultPrinter report = new ResultPrinter(out(), request, json, records);
         Thread interrupted = new Thread(report::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
-        try (RecordOptions recorded = records) {
+        try (RecordingOptions recorded = records) {
             open(recorded, request);
             for (int run = 0; run < runs; run++) {
                 report.add(play(chosen, swarm.options(swarm.seed(chosen) + run)));
             }
-            boolean passed = report.tell();
+            boolean passed = report.finish();
             Result failed = report.failed();
             if (failed == null && shrink.file != null) {
                 out().println("No run failed, so --shrink wrote no file.");
                 out().flush();
             } else if (failed != null) {
-                shrink.shrink(swarm.drawn(chosen, failed.options().seed()), failed, out());
+                shrink.shrink(swarm.withChaos(chosen, failed.options().seed()), failed, out());
             }
             return passed;
         } finally {
@@ -219,11 +219,11 @@ public final class SimCommand implements Callable<Integer> {
         }
     }
 
-    private void open(RecordOptions recorded, RunRequest request) {
+    private void open(RecordingOptions recorded, RunRequest request) {
         try {
             recorded.open(request, err());
         } catch (IOException e) {
-            throw swarm.wrong("--live " + recorded.live + ": " + e.getMessage());
+            throw swarm.usageError("--live " + recorded.live + ": " + e.getMessage());
         }
     }
 
@@ -240,30 +240,32 @@ public final class SimCommand implements Callable<Integer> {
         SavedRun saved = snapshots.saved();
         if (saved != null) {
             Options resumed = SnapshotOptions.options(saved, options);
-            return swarm.shown(progress -> Simulation.resume(saved, snapshots.next(), resumed, progress, snapshots.keeper()));
+            return swarm.withProgress(progress ->
+                    Simulation.resume(saved, snapshots.next(), resumed, progress, snapshots.checkpointer()));
         }
-        Choice selection = spanSelection();
-        Chronicler recorder = records.next(swarm.drawn(chosen, options.seed()));
+        SpanSelection selection = spanSelection();
+        Chronicler recorder = records.next(swarm.withChaos(chosen, options.seed()));
         if (selection == null) {
             return swarm.play(
                     chosen,
                     options,
                     Witness.silent((first, count) -> EventSink.none()),
                     recorder,
-                    snapshots.keeper());
+                    snapshots.checkpointer());
         }
-        try (SwarmSignals signals = new SwarmSignals(swarm.subject(chosen, options), selection, swarm.receiver(), null)) {
-            return swarm.play(chosen, options, signals, recorder, snapshots.keeper());
+        try (SwarmSignals signals =
+                new SwarmSignals(swarm.identity(chosen, options), selection, swarm.receiver(), null)) {
+            return swarm.play(chosen, options, signals, recorder, snapshots.checkpointer());
         }
     }
 
-    private @Nullable Choice spanSelection() {
+    private @Nullable SpanSelection spanSelection() {
         TracingMode byDefault = swarm.otlp == null ? TracingMode.OFF : TracingMode.SAMPLED;
         return switch (tracing == null ? byDefault : tracing) {
             case OFF -> null;
-            case COUNTED -> Choice.counted();
-            case SAMPLED -> Choice.sampled(spans);
-            case ALL -> Choice.all();
+            case COUNTED -> SpanSelection.counted();
+            case SAMPLED -> SpanSelection.sampled(spans);
+            case ALL -> SpanSelection.all();
         };
     }
 
@@ -284,7 +286,7 @@ public final class SimCommand implements Callable<Integer> {
     private boolean rumor(Scenario chosen) throws IOException {
         String unsupported = unsupported(chosen);
         if (unsupported != null) {
-            throw swarm.wrong("--model rumor does not support " + unsupported);
+            throw swarm.usageError("--model rumor does not support " + unsupported);
         }
         return new RumorModel(chosen, swarm.seed(chosen)).run(runs, out(), json);
     }

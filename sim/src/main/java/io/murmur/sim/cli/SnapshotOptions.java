@@ -7,7 +7,7 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.snapshot.SnapshotException;
-import io.murmur.sim.sweep.RunningCode;
+import io.murmur.sim.sweep.BuildFingerprint;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 
 /** The options that save a simulated swarm and resume from it. */
 final class SnapshotOptions {
-    private static final String VERSION = Build.VERSION + " (build " + RunningCode.MARK + ")";
+    private static final String VERSION = Build.VERSION + " (build " + BuildFingerprint.CHECKSUM + ")";
 
     /** The options that can be combined with {@code --from}. */
     private static final Set<String> ALLOWED_WITH_FROM = Set.of(
@@ -51,9 +51,8 @@ final class SnapshotOptions {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description =
-                    "Resumes a saved swarm, with the rest of its run or with a new --scenario, --fanout or"
-+ " --loss. Its agents, topology and timing cannot be changed.")
+            description = "Resumes a saved swarm, with the rest of its run or with a new --scenario, --fanout or"
+                    + " --loss. Its agents, topology and timing cannot be changed.")
     @Nullable
     Path from;
 
@@ -93,7 +92,7 @@ final class SnapshotOptions {
         }
         Scenario old = run.head().scenario();
         if (swarm.seed != null && swarm.seed != run.head().seed()) {
-            throw swarm.wrong("--seed " + swarm.seed + ": the saved swarm has seed "
+            throw swarm.usageError("--seed " + swarm.seed + ": the saved swarm has seed "
                     + run.head().seed());
         }
         if (!run.head().over() && swarm.scenario == null && swarm.fanout == null && swarm.loss == null) {
@@ -120,9 +119,9 @@ final class SnapshotOptions {
             next = chosen;
             return chosen;
         } catch (SnapshotException e) {
-            throw swarm.wrong("--from " + from + " " + e.getMessage(), e);
+            throw swarm.usageError("--from " + from + " " + e.getMessage(), e);
         } catch (ScenarioException | IllegalArgumentException e) {
-            throw swarm.wrong(Objects.requireNonNull(e.getMessage()), e);
+            throw swarm.usageError(Objects.requireNonNull(e.getMessage()), e);
         }
     }
 
@@ -143,7 +142,7 @@ final class SnapshotOptions {
         return new Options(run.head().seed(), requested.threads(), run.head().shardSize(), requested.end());
     }
 
-    Checkpointer keeper() {
+    Checkpointer checkpointer() {
         return new Checkpointer(save, VERSION, saveAt == null ? -1 : saveAt);
     }
 }

@@ -2,7 +2,7 @@ package io.murmur.sim.cli;
 
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.sim.engine.TimingKind;
-import io.murmur.sim.report.Bar;
+import io.murmur.sim.report.ProgressBar;
 import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Chronicler;
 import io.murmur.sim.run.Options;
@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
 
 /** The options that {@code sim} and {@code sim replay} share: all except the number of agents. */
 final class SwarmOptions {
-    static final int AGENTS_USUAL = 1_000_000;
+    static final int AGENTS_DEFAULT = 1_000_000;
 
-    static final int FANOUT_USUAL = 3;
+    static final int FANOUT_DEFAULT = 3;
 
     private static final int AGENTS_MAX = 16_000_000;
     private static final int THREADS_MAX = 1_024;
@@ -70,7 +70,7 @@ final class SwarmOptions {
             names = "--until",
             paramLabel = "END",
             description = "When a run in a tree ends. quiet (default): no agent offers or resends the update any more;"
-+ " held: all agents have it.")
+                    + " held: all agents have it.")
     Options.@Nullable End end;
 
     @Option(
@@ -84,7 +84,7 @@ final class SwarmOptions {
             names = "--chaos",
             paramLabel = "SHARE",
             description = "Injects random faults derived from the seed. Each kind affects this fraction of the time and"
-+ " of the agents (above 0, at most 1). Defaults to 100 agents with network timing.")
+                    + " of the agents (above 0, at most 1). Defaults to 100 agents with network timing.")
     @Nullable
     Double chaos;
 
@@ -125,32 +125,32 @@ final class SwarmOptions {
      */
     void check(String option, @Nullable Integer agents) {
         if (agents != null && (agents < 2 || agents > AGENTS_MAX)) {
-            throw wrong(option + " " + agents + " must be between 2 and " + AGENTS_MAX);
+            throw usageError(option + " " + agents + " must be between 2 and " + AGENTS_MAX);
         }
         if (fanout != null && (fanout < 0 || fanout > GossipSettings.FANOUT_MAX)) {
-            throw wrong("--fanout " + fanout + " must be between 0 and " + GossipSettings.FANOUT_MAX);
+            throw usageError("--fanout " + fanout + " must be between 0 and " + GossipSettings.FANOUT_MAX);
         }
         if (loss != null && !(loss >= 0 && loss <= 1)) {
-            throw wrong("--loss " + loss + " must be between 0 and 1");
+            throw usageError("--loss " + loss + " must be between 0 and 1");
         }
         if (threads != null && (threads < 1 || threads > THREADS_MAX)) {
-            throw wrong("--threads " + threads + " must be between 1 and " + THREADS_MAX);
+            throw usageError("--threads " + threads + " must be between 1 and " + THREADS_MAX);
         }
         if (chaos != null && !(chaos > 0 && chaos <= 1)) {
-            throw wrong("--chaos " + chaos + " must be above 0 and at most 1");
+            throw usageError("--chaos " + chaos + " must be above 0 and at most 1");
         }
         if (shardSize < 0) {
-            throw wrong("--partition-size " + shardSize + " is negative");
+            throw usageError("--partition-size " + shardSize + " is negative");
         }
     }
 
     /** Returns the exception for invalid usage. */
-    ParameterException wrong(String message) {
+    ParameterException usageError(String message) {
         return new ParameterException(spec().commandLine(), message);
     }
 
     /** Returns the exception for invalid usage, with a cause. */
-    ParameterException wrong(String message, Throwable cause) {
+    ParameterException usageError(String message, Throwable cause) {
         return new ParameterException(spec().commandLine(), message, cause);
     }
 
@@ -168,9 +168,9 @@ final class SwarmOptions {
         try {
             return scenario == null ? update(agents) : adapted(ScenarioReader.read(scenario), agents);
         } catch (ScenarioException e) {
-            throw wrong(e.getMessage());
+            throw usageError(e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw wrong(scenario + " with these options: " + e.getMessage());
+            throw usageError(scenario + " with these options: " + e.getMessage());
         }
     }
 
@@ -184,14 +184,14 @@ final class SwarmOptions {
         if (chaos != null) {
             Scenario calm = Chaos.calm(
                     agents == null ? Chaos.AGENTS_USUAL : agents,
-                    fanout == null ? FANOUT_USUAL : fanout,
+                    fanout == null ? FANOUT_DEFAULT : fanout,
                     timing == null ? TimingKind.NETWORK : timing,
                     loss == null ? 0 : loss);
             return topology == null ? calm : calm.withTopology(topology);
         }
         Scenario update = Scenario.update(
-                agents == null ? AGENTS_USUAL : agents,
-                fanout == null ? FANOUT_USUAL : fanout,
+                agents == null ? AGENTS_DEFAULT : agents,
+                fanout == null ? FANOUT_DEFAULT : fanout,
                 timing == null ? TimingKind.LOCKSTEP : timing,
                 loss == null ? 0 : loss);
         return topology == null ? update : update.withTopology(topology);
@@ -260,7 +260,7 @@ final class SwarmOptions {
     }
 
     /** Returns the scenario of the run with this seed, including the random faults of {@code --chaos}. */
-    Scenario drawn(Scenario chosen, long runSeed) {
+    Scenario withChaos(Scenario chosen, long runSeed) {
         return chaos == null ? chosen : Chaos.in(chosen, chaos, runSeed);
     }
 
@@ -270,7 +270,7 @@ final class SwarmOptions {
     }
 
     /** Returns the identity of the run in telemetry. */
-    RunIdentity subject(Scenario chosen, Options options) {
+    RunIdentity identity(Scenario chosen, Options options) {
         int size = options.shardSize(chosen.places());
         return new RunIdentity(chosen.name(), options.seed(), (chosen.places() + size - 1) / size);
     }
@@ -288,16 +288,16 @@ final class SwarmOptions {
 
     /** Runs a scenario, with a progress bar if enabled. */
     Result play(Scenario planned, Options options, Witness tracer, Chronicler recorder, Checkpointer checkpointer) {
-        Scenario chosen = drawn(planned, options.seed());
-        return shown(progress -> Simulation.play(chosen, options, progress, tracer, recorder, checkpointer));
+        Scenario chosen = withChaos(planned, options.seed());
+        return withProgress(progress -> Simulation.play(chosen, options, progress, tracer, recorder, checkpointer));
     }
 
     /** Runs a long task, with a progress bar if enabled. */
-    Result shown(Function<Progress, Result> work) {
+    Result withProgress(Function<Progress, Result> work) {
         if (!showsProgress()) {
             return work.apply(Progress.UNSEEN);
         }
-        Bar bar = new Bar(spec().commandLine().getErr());
+        ProgressBar bar = new ProgressBar(spec().commandLine().getErr());
         try {
             return work.apply(bar);
         } finally {

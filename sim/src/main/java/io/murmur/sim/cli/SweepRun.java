@@ -40,7 +40,7 @@ final class SweepRun {
     SweepRun(
             SwarmOptions swarm,
             WhatIfOptions whatIf,
-            @Nullable LikeReal real,
+            @Nullable SwarmSpecFactory real,
             @Nullable Integer agents,
             int runs,
             @Nullable Path json,
@@ -52,15 +52,14 @@ final class SweepRun {
         this.err = err;
         this.csv = whatIf.csv;
         List<Axis> axes = axes(whatIf.sweep, real != null);
-        Function<Map<String, String>, Experiment> experiments = real == null
-                ? point -> scenario(point, agents)
-                : point -> new RehearsalExperiment(real.prospect(point));
+        Function<Map<String, String>, Experiment> experiments =
+                real == null ? point -> scenario(point, agents) : point -> new ForecastExperiment(real.create(point));
         long seed = real == null ? swarm.seed(swarm.scenario(agents)) : swarm.seed == null ? 1 : swarm.seed;
         sweep = new Sweep(axes, seed, runs, swarm.threads(), experiments);
         try {
             file = SweepFile.open(json);
         } catch (IllegalArgumentException other) {
-            throw swarm.wrong("--json " + json + " " + other.getMessage() + "; choose another file", other);
+            throw swarm.usageError("--json " + json + " " + other.getMessage() + "; choose another file", other);
         }
     }
 
@@ -69,26 +68,25 @@ final class SweepRun {
         try {
             axes = Axis.parse(texts);
         } catch (IllegalArgumentException e) {
-            throw swarm.wrong("--sweep " + String.join(" --sweep ", texts) + ": " + e.getMessage(), e);
+            throw swarm.usageError("--sweep " + String.join(" --sweep ", texts) + ": " + e.getMessage(), e);
         }
         Set<String> settings = new HashSet<>();
         for (Axis axis : axes) {
-            List<String> known = real ? LikeReal.OPTIONS : SCENARIO_OPTIONS;
-            if (real ? !LikeReal.isVariable(axis.name()) : !known.contains(axis.name())) {
-                String more = real
-                        ? ", or a protocol setting such as gossip.interval"
-                        : "; --like supports more";
-                throw swarm.wrong("--sweep " + axis.name() + ": expected one of " + String.join(", ", known) + more);
+            List<String> known = real ? SwarmSpecFactory.OPTIONS : SCENARIO_OPTIONS;
+            if (real ? !SwarmSpecFactory.isSweepable(axis.name()) : !known.contains(axis.name())) {
+                String more = real ? ", or a protocol setting such as gossip.interval" : "; --like supports more";
+                throw swarm.usageError(
+                        "--sweep " + axis.name() + ": expected one of " + String.join(", ", known) + more);
             }
             for (String option : known) {
                 boolean same = option.equals(axis.name())
-                        || (real && LikeReal.setting(option).equals(LikeReal.setting(axis.name())));
+                        || (real && SwarmSpecFactory.setting(option).equals(SwarmSpecFactory.setting(axis.name())));
                 if (same && swarm.isGiven("--" + option)) {
-                    throw swarm.wrong("--" + option + " and --sweep " + axis.name() + " are mutually exclusive");
+                    throw swarm.usageError("--" + option + " and --sweep " + axis.name() + " are mutually exclusive");
                 }
             }
-            if (real && !settings.add(LikeReal.setting(axis.name()))) {
-                throw swarm.wrong("--sweep " + axis.name() + " is given twice under different names");
+            if (real && !settings.add(SwarmSpecFactory.setting(axis.name()))) {
+                throw swarm.usageError("--sweep " + axis.name() + " is given twice under different names");
             }
         }
         return axes;
@@ -107,12 +105,12 @@ final class SweepRun {
             return new ScenarioExperiment(
                     changed.scenario(size), changed.end == null ? Options.End.QUIET : changed.end);
         } catch (IllegalArgumentException e) {
-            throw swarm.wrong("--sweep: " + point + " is invalid: " + e.getMessage(), e);
+            throw swarm.usageError("--sweep: " + point + " is invalid: " + e.getMessage(), e);
         }
     }
 
     /** Runs the missing simulations. Returns whether every run passed. */
-    boolean play() {
+    boolean run() {
         int before = sweep.resume(file);
         if (before > 0) {
             err.printf("murmur sim: %d of %d runs are already finished%n", before, sweep.size());
@@ -122,7 +120,7 @@ final class SweepRun {
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
             boolean shown = swarm.showsProgress();
-            sweep.play(file, (done, all) -> {
+            sweep.run(file, (done, all) -> {
                 if (shown) {
                     err.printf("\r%d of %d runs", done, all);
                     err.flush();

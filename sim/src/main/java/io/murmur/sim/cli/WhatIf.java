@@ -30,24 +30,24 @@ record WhatIf(
     private static final int EXCHANGES_FEW = 200;
 
     /** Returns whether all checks passed. */
-    boolean answer(PrintWriter out, PrintWriter err) throws IOException {
+    boolean run(PrintWriter out, PrintWriter err) throws IOException {
         String source = options.like;
-        SeenSwarm seen = source != null && SeenSwarm.isNamed(source) ? fetch(source) : null;
+        ObservedSwarm seen = source != null && ObservedSwarm.isUrl(source) ? fetch(source) : null;
         if (seen != null && seen.exchanges() < EXCHANGES_FEW) {
             err.printf(
                     "murmur sim: the agent has seen only %d exchanges, so latency and loss are rough estimates%n",
                     seen.exchanges());
         }
-        LikeReal real = source == null
+        SwarmSpecFactory real = source == null
                 ? null
-                : new LikeReal(swarm, options, seen == null ? source : null, seen, agents, System.getenv());
+                : new SwarmSpecFactory(swarm, options, seen == null ? source : null, seen, agents, System.getenv());
         if (options.sweep.length > 0) {
-            return new SweepRun(swarm, options, real, agents, runs, json, out, err).play();
+            return new SweepRun(swarm, options, real, agents, runs, json, out, err).run();
         }
         if (real != null && source != null) {
-            SwarmSpec current = real.prospect(Map.of());
+            SwarmSpec current = real.create(Map.of());
             if (seen != null && agents == null && current.agents() > AGENTS_QUICK) {
-                throw swarm.wrong("--like " + source + ": a swarm of " + current.agents()
+                throw swarm.usageError("--like " + source + ": a swarm of " + current.agents()
                         + " agents is slow to simulate; pass --agents " + current.agents() + " to confirm");
             }
             forecast(source, seen == null ? Map.of("as asked", current) : variants(current), out);
@@ -55,12 +55,12 @@ record WhatIf(
         return true;
     }
 
-    private SeenSwarm fetch(String api) {
+    private ObservedSwarm fetch(String api) {
         try {
-            return SeenSwarm.ask(api, System.getenv().getOrDefault("MURMUR_TOKEN", ""));
+            return ObservedSwarm.fetch(api, System.getenv().getOrDefault("MURMUR_TOKEN", ""));
         } catch (IOException | IllegalArgumentException failure) {
             String why = failure.getMessage() == null ? "no response" : failure.getMessage();
-            throw swarm.wrong("--like " + api + ": " + why, failure);
+            throw swarm.usageError("--like " + api + ": " + why, failure);
         }
     }
 
@@ -84,6 +84,6 @@ record WhatIf(
         long seed = swarm.seed == null ? 1 : swarm.seed;
         List<String> leftOut = swarms.values().iterator().next().settings().leftOut();
         ForecastReport report = new ForecastReport(source, seed, runs, leftOut);
-        new ForecastRun(swarms, report, runs, json, out).play(seed, swarm.threads());
+        new ForecastRun(swarms, report, runs, json, out).run(seed, swarm.threads());
     }
 }

@@ -52,15 +52,12 @@ final class WhatIfOptions {
             paramLabel = "FILE|URL",
             description =
                     "Forecasts write propagation, failure detection and leader failover times for agents with this"
-+ " configuration (murmur.yaml). Given the URL of a running agent's API, forecasts that"
-+ " agent's swarm, a larger one and a busier one.")
+                            + " configuration (murmur.yaml). Given the URL of a running agent's API, forecasts that"
+                            + " agent's swarm, a larger one and a busier one.")
     @Nullable
     String like;
 
-    @Option(
-            names = "--zones",
-            paramLabel = "Z",
-            description = "With --like: number of zones. Default 1.")
+    @Option(names = "--zones", paramLabel = "Z", description = "With --like: number of zones. Default 1.")
     @Nullable
     Integer zones;
 
@@ -68,7 +65,7 @@ final class WhatIfOptions {
             names = "--latency",
             paramLabel = "TIME",
             description = "With --like: median one-way latency within a zone; the 99th percentile is four"
-+ " times as high. Default 500us.")
+                    + " times as high. Default 500us.")
     @Nullable
     String latency;
 
@@ -82,10 +79,9 @@ final class WhatIfOptions {
     @Option(
             names = "--sweep",
             paramLabel = "OPTION=VALUES",
-            description =
-                    "Runs each value of an option, such as fanout=2..6 or loss=0,0.1,0.3, with --runs seeds each."
-                            + " Repeat it to run every combination. With --like, settings can be swept too, such as"
-                            + " gossip.interval=100ms,1s. With --json FILE, an interrupted sweep can be resumed.")
+            description = "Runs each value of an option, such as fanout=2..6 or loss=0,0.1,0.3, with --runs seeds each."
+                    + " Repeat it to run every combination. With --like, settings can be swept too, such as"
+                    + " gossip.interval=100ms,1s. With --json FILE, an interrupted sweep can be resumed.")
     String[] sweep = {};
 
     @Option(names = "--csv", paramLabel = "FILE", description = "With --sweep: also writes the table as CSV.")
@@ -93,7 +89,7 @@ final class WhatIfOptions {
     Path csv;
 
     /** Returns whether a forecast or sweep was requested. */
-    boolean isAsked() {
+    boolean isRequested() {
         return like != null || sweep.length > 0;
     }
 

@@ -11,7 +11,7 @@ package io.murmur.sim.forecast;
  */
 public record ForecastPlan(int restSeconds, int idleSeconds, int writes, int deaths, int successions) {
     /** The default plan. */
-    public static final ForecastPlan USUAL = new ForecastPlan(25, 10, 10, 3, 3);
+    public static final ForecastPlan DEFAULT = new ForecastPlan(25, 10, 10, 3, 3);
 
     /** At most one agent in this many crashes per phase, so that the swarm keeps roughly its size. */
     private static final int CRASH_DIVISOR = 5;

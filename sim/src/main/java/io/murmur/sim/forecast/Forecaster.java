@@ -36,12 +36,12 @@ public final class Forecaster {
 
     private final SwarmSpec spec;
     private final Swarm swarm;
-    private final Awaited awaited;
+    private final AwaitedEvents awaited;
     private final long salt;
     private long draws;
     private double writesDue;
 
-    private Forecaster(SwarmSpec spec, Swarm swarm, Awaited awaited, long seed) {
+    private Forecaster(SwarmSpec spec, Swarm swarm, AwaitedEvents awaited, long seed) {
         this.spec = spec;
         this.swarm = swarm;
         this.awaited = awaited;
@@ -50,7 +50,7 @@ public final class Forecaster {
 
     /** Runs a plan with the given seed. */
     public static ForecastResult of(SwarmSpec spec, ForecastPlan phases, long seed, int threads) {
-        Awaited awaited = new Awaited();
+        AwaitedEvents awaited = new AwaitedEvents();
         try (Swarm swarm = new Swarm(spec.plan(seed, threads), awaited)) {
             return new Forecaster(spec, swarm, awaited, seed).play(phases.fitting(spec.agents()));
         }

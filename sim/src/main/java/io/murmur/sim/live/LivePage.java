@@ -58,7 +58,7 @@ public final class LivePage implements AutoCloseable {
     }
 
     /** Returns the listener that must be attached to the runs. */
-    public RunListener scribe() {
+    public RunListener listener() {
         return picture;
     }
 
@@ -129,7 +129,7 @@ public final class LivePage implements AutoCloseable {
         ObjectNode data = MAPPER.valueToTree(picture.status());
         data.put("agents", now.length);
         data.put("fresh", fresh);
-        data.put("changes", Base64.getEncoder().encodeToString(PixelChanges.take(shown, now)));
+        data.put("changes", Base64.getEncoder().encodeToString(PixelChanges.diff(shown, now)));
         out.write(("event: " + name + "\ndata: " + data + "\n\n").getBytes(UTF_8));
         out.flush();
     }

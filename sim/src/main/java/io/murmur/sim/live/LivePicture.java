@@ -62,7 +62,7 @@ final class LivePicture implements RunListener {
     }
 
     @Override
-    public void begins(Swarm swarm) {
+    public void onStart(Swarm swarm) {
         shown = null;
         reachedAll = false;
         holders = 0;
@@ -74,7 +74,7 @@ final class LivePicture implements RunListener {
     }
 
     @Override
-    public void wrote(WrittenUpdate update) {
+    public void onWrite(WrittenUpdate update) {
         if (shown == null || reachedAll) {
             reachedAll = false;
             shown = update;
@@ -86,7 +86,7 @@ final class LivePicture implements RunListener {
     }
 
     @Override
-    public void took(WrittenUpdate update, int agent, long from, long nowNanos) {
+    public void onApply(WrittenUpdate update, int agent, long from, long nowNanos) {
         if (isShown(update)) {
             frame.pixels[agent] = HOLDS;
         }
@@ -98,7 +98,7 @@ final class LivePicture implements RunListener {
     }
 
     @Override
-    public void held(WrittenUpdate update, long sinceNanos, long now, long live) {
+    public void onProgress(WrittenUpdate update, long sinceNanos, long now, long live) {
         if (isShown(update)) {
             holders = now;
             reachedAll = now == live || now == 0;
@@ -106,7 +106,7 @@ final class LivePicture implements RunListener {
     }
 
     @Override
-    public void passed(Swarm swarm) {
+    public void onRoundEnd(Swarm swarm) {
         status = refresh(swarm, frame.pixels);
     }
 

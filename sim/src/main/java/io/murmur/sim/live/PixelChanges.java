@@ -13,7 +13,7 @@ final class PixelChanges {
     private PixelChanges() {}
 
     /** Returns the changes from {@code shown} to {@code now}, and applies them to {@code shown}. */
-    static byte[] take(byte[] shown, byte[] now) {
+    static byte[] diff(byte[] shown, byte[] now) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int written = 0;
         int at = 0;

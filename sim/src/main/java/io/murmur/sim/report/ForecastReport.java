@@ -69,10 +69,7 @@ public final class ForecastReport {
         row(out, "agents", column -> whole(column.spec().agents()));
         row(out, "zones", column -> whole(column.spec().zones()));
         if (columns.stream().anyMatch(column -> column.spec().writesPerSecond() > 0)) {
-            row(
-                    out,
-                    "writes per second",
-                    column -> number(List.of(column.spec().writesPerSecond())));
+            row(out, "writes per second", column -> number(List.of(column.spec().writesPerSecond())));
         }
         row(out, "write reaches all agents", column -> time(column.result().updateMillis()));
         row(
@@ -82,15 +79,9 @@ public final class ForecastReport {
                         : "failure detected by all agents",
                 column -> time(column.result().deathMillis()));
         if (columns.stream().anyMatch(column -> !column.result().leaderMillis().isEmpty())) {
-            row(
-                    out,
-                    "leader failover",
-                    column -> time(column.result().leaderMillis()));
+            row(out, "leader failover", column -> time(column.result().leaderMillis()));
         }
-        row(
-                out,
-                "datagrams/s per agent",
-                column -> number(column.result().datagramsPerSecond()));
+        row(out, "datagrams/s per agent", column -> number(column.result().datagramsPerSecond()));
         row(
                 out,
                 "bytes/s per agent",
@@ -110,8 +101,7 @@ public final class ForecastReport {
                                 Locale.ROOT,
                                 "%.1f writes per second",
                                 column.spec().writesPerSecond())
-                        : String.format(
-                                Locale.ROOT, "%,d agents", column.spec().agents()),
+                        : String.format(Locale.ROOT, "%,d agents", column.spec().agents()),
                 times(column, first, ForecastResult::updateMillis, "as long"),
                 times(column, first, ForecastResult::deathMillis, "as long"),
                 times(column, first, ForecastResult::datagramsPerSecond, "as much"));

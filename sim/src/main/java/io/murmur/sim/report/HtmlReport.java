@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.chronicle.Curve;
-import io.murmur.sim.chronicle.RunStory;
+import io.murmur.sim.chronicle.RunRecording;
 import io.murmur.sim.run.Result;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
@@ -31,14 +31,14 @@ public final class HtmlReport {
     private final List<Result> results = new ArrayList<>();
     private final List<Curve> curves = new ArrayList<>();
     private int chosen = -1;
-    private RunStory.Details details = RunStory.Details.NONE;
+    private RunRecording.Details details = RunRecording.Details.NONE;
 
     public HtmlReport(RunRequest request) {
         this.request = request;
     }
 
     /** Adds a run. Details are kept for one run only: the slowest failed run, or else the slowest run. */
-    public void add(Result result, RunStory recording) {
+    public void add(Result result, RunRecording recording) {
         results.add(result);
         curves.addAll(recording.curves());
         if (chosen < 0 || isWorse(result, results.get(chosen))) {
@@ -64,7 +64,8 @@ public final class HtmlReport {
                 "charts", text(UPLOT + "dist/uPlot.iife.min.js"),
                 "data", data().replace("<", "\\u003c"),
                 "script", text("/report/report.js"));
-        String page = PLACEHOLDER.matcher(text("/report/report.html"))
+        String page = PLACEHOLDER
+                .matcher(text("/report/report.html"))
                 .replaceAll(placeholder -> Matcher.quoteReplacement(parts.getOrDefault(placeholder.group(1), "")));
         Files.writeString(file, page);
     }
@@ -78,7 +79,7 @@ public final class HtmlReport {
         data.set("settings", SettingsTree.of(request.scenario()));
         ArrayNode runs = data.putArray("runs");
         results.forEach(result -> runs.add(JsonResults.object(result).without("tracing")));
-        data.set("spread", MAPPER.valueToTree(SpreadPicture.of(request.scenario(), curves)));
+        data.set("spread", MAPPER.valueToTree(SpreadChart.of(request.scenario(), curves)));
         data.put("chosen", chosen);
         data.set("details", MAPPER.valueToTree(details));
         return MAPPER.writeValueAsString(data);

@@ -13,7 +13,7 @@ import io.murmur.sim.run.Incident;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.Metric;
-import io.murmur.sim.signal.Red;
+import io.murmur.sim.signal.SpanStatistics;
 import io.murmur.sim.signal.TracingResult;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
@@ -192,7 +192,7 @@ public final class JsonResults {
     }
 
     private static void put(Incident incident, ObjectNode node) {
-        node.put("what", FaultWords.what(incident));
+        node.put("what", FaultDescriptions.what(incident));
         node.put("from", incident.fault().from());
         node.put("to", incident.fault().to());
         node.put("agents", incident.agents());
@@ -222,7 +222,7 @@ public final class JsonResults {
         node.put("spansDropped", tracing.spansDropped());
         node.put("spansAggregated", tracing.spansAggregated());
         ArrayNode spans = node.putArray("spans");
-        for (Red red : tracing.red()) {
+        for (SpanStatistics red : tracing.red()) {
             ObjectNode span = spans.addObject();
             span.put("name", red.name());
             span.put("kind", red.kind().name().toLowerCase(Locale.ROOT));

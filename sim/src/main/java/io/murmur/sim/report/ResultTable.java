@@ -31,7 +31,7 @@ public final class ResultTable {
     /** Prints one run. */
     public void print(Result result) {
         heading(result, "seed " + result.options().seed());
-        new AftermathTable(out).summary(result.aftermath());
+        new FaultTable(out).summary(result.aftermath());
         boolean wrote = wrote(result);
         if (wrote) {
             spread(result);
@@ -52,15 +52,12 @@ public final class ResultTable {
             String mail = "plus up to " + whole(result.mailBytesPerAgent()) + " for datagrams in flight";
             row("heap bytes per agent", whole(result.heapBytesPerAgent()), mail);
         }
-        row(
-                "inputs processed",
-                whole((double) result.events()),
-                whole(result.cpuNanosPerEvent()) + " ns of CPU each");
+        row("inputs processed", whole((double) result.events()), whole(result.cpuNanosPerEvent()) + " ns of CPU each");
         row("simulated time", seconds(result.swarmSeconds()), "");
         row("wall-clock time", seconds(result.wallSeconds()), seconds(result.totalSeconds()) + " including setup");
         row("run hash", JsonResults.hash(result.runHash()), "independent of the number of threads");
         new TracingTable(out).print(result.tracing(), result.swarmSeconds());
-        new AftermathTable(out).incidents(result);
+        new FaultTable(out).incidents(result);
         out.println();
         verdict(result);
         out.flush();
@@ -95,7 +92,7 @@ public final class ResultTable {
                 Locale.ROOT,
                 "%s: %s%s, %s, %s, loss %s, %s, %s",
                 result.scenario(),
-                FaultWords.many(result.agents(), "agent"),
+                FaultDescriptions.plural(result.agents(), "agent"),
                 result.places() > result.agents()
                         ? String.format(Locale.ROOT, " at first, up to %,d later", result.places())
                         : "",
@@ -103,7 +100,7 @@ public final class ResultTable {
                 result.timing().name().toLowerCase(Locale.ROOT),
                 Percent.of(result.loss()),
                 seeds,
-                FaultWords.many(result.options().threads(), "thread")));
+                FaultDescriptions.plural(result.options().threads(), "thread")));
         out.println();
     }
 
@@ -157,7 +154,10 @@ public final class ResultTable {
         }
         if (rounds != null) {
             row("rounds to reach all agents, mean", number(rounds.mean()), theory(first));
-            row("rounds, 99th percentile", rounds(rounds.p99()), rounds.runs() < 100 ? "equals the worst below 100 runs" : "");
+            row(
+                    "rounds, 99th percentile",
+                    rounds(rounds.p99()),
+                    rounds.runs() < 100 ? "equals the worst below 100 runs" : "");
             row("rounds, worst", rounds(rounds.max()), "");
         }
         List<Result> timed = results.stream().filter(ResultTable::hasTime).toList();
@@ -183,7 +183,8 @@ public final class ResultTable {
                     .skip(VERDICTS_MAX)
                     .map(result -> Long.toString(result.options().seed()))
                     .collect(Collectors.joining(", "));
-            out.println("VIOLATED with " + FaultWords.many(failed.size() - VERDICTS_MAX, "more seed") + ": " + seeds);
+            out.println("VIOLATED with " + FaultDescriptions.plural(failed.size() - VERDICTS_MAX, "more seed") + ": "
+                    + seeds);
         }
         out.flush();
     }
@@ -234,8 +235,6 @@ public final class ResultTable {
     private static String rounds(long rounds) {
         return rounds < 0 ? "never" : Long.toString(rounds);
     }
-
-    
 
     private static String whole(double value) {
         return String.format(Locale.ROOT, "%,.0f", value);

@@ -1,6 +1,6 @@
 package io.murmur.sim.report;
 
-import io.murmur.sim.signal.Red;
+import io.murmur.sim.signal.SpanStatistics;
 import io.murmur.sim.signal.TracingMode;
 import io.murmur.sim.signal.TracingResult;
 import java.io.PrintWriter;
@@ -51,7 +51,7 @@ public final class TracingTable {
                 "median ms",
                 "p99 ms",
                 "max ms");
-        for (Red red : tracing.red()) {
+        for (SpanStatistics red : tracing.red()) {
             out.printf(
                     Locale.ROOT,
                     "  %-34s %,16d %,12d %,14.0f %10.3f %10.3f %10.3f%n",

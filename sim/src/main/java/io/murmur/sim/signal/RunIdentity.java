@@ -16,7 +16,7 @@ public record RunIdentity(String scenario, long seed, int partitions) {
     private static final String SWARM = "simulation";
 
     /** Returns the resource for metrics: the entire swarm as one agent whose id is the seed. */
-    AgentResource whole() {
+    AgentResource swarm() {
         return new AgentResource(seed, scenario, SWARM, Build.VERSION);
     }
 

@@ -42,7 +42,7 @@ final class SpanSeries {
     }
 
     /** Returns whether a span belongs in a sample of the given size. */
-    boolean wants(ReadableSpan span, int size) {
+    boolean belongsInSample(ReadableSpan span, int size) {
         AgentSpan highest = sample.size() < size ? null : sample.peek();
         if (highest == null) {
             return true;
@@ -54,7 +54,7 @@ final class SpanSeries {
     }
 
     /** Adds a span to a sample of the given size. Returns how many spans were evicted. */
-    int keep(AgentSpan span, int size) {
+    int addToSample(AgentSpan span, int size) {
         sample.add(span);
         return shrink(size);
     }
@@ -79,8 +79,8 @@ final class SpanSeries {
         return sample;
     }
 
-    Red red() {
-        return new Red(
+    SpanStatistics red() {
+        return new SpanStatistics(
                 name,
                 kind,
                 durations.getTotalCount(),

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SwarmSignals implements Witness, AutoCloseable {
     private final RunIdentity identity;
-    private final Choice selection;
-    private final SpanLedger accounting;
-    private final Collected reader = new Collected();
+    private final SpanSelection selection;
+    private final SpanAccounting accounting;
+    private final FinalMetricReader reader = new FinalMetricReader();
     private final Pipeline pipeline;
     private final List<Telemetry> partitions;
     private int opened;
@@ -35,24 +35,27 @@ public final class SwarmSignals implements Witness, AutoCloseable {
      * @param spans an additional span exporter, or null
      */
     public SwarmSignals(
-            RunIdentity identity, Choice selection, @Nullable ExportSettings receiver, @Nullable SpanExporter spans) {
+            RunIdentity identity,
+            SpanSelection selection,
+            @Nullable ExportSettings receiver,
+            @Nullable SpanExporter spans) {
         this.identity = identity;
         this.selection = selection;
         SpanExporter otlp = receiver == null ? null : Pipeline.spanExporter(receiver);
-        accounting = new SpanLedger(selection.mode(), exporter(otlp, spans), identity::agent);
+        accounting = new SpanAccounting(selection.mode(), exporter(otlp, spans), identity::agent);
         ThreadHistograms histograms = new ThreadHistograms(identity.partitions());
         pipeline = receiver == null
-                ? Pipeline.own(identity.whole(), accounting, histograms, reader)
-                : Pipeline.otlp(receiver, identity.whole(), accounting, histograms);
+                ? Pipeline.own(identity.swarm(), accounting, histograms, reader)
+                : Pipeline.otlp(receiver, identity.swarm(), accounting, histograms);
         partitions = Telemetry.forThreads(histograms, pipeline.openTelemetry(), selection.policy(), identity.seed());
     }
 
-    private static @Nullable Outlet exporter(@Nullable SpanExporter... exporters) {
+    private static @Nullable BlockingExporter exporter(@Nullable SpanExporter... exporters) {
         List<SpanExporter> all = Stream.of(exporters)
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull)
                 .toList();
-        return all.isEmpty() ? null : new Outlet(SpanExporter.composite(all));
+        return all.isEmpty() ? null : new BlockingExporter(SpanExporter.composite(all));
     }
 
     @Override
@@ -75,7 +78,7 @@ public final class SwarmSignals implements Witness, AutoCloseable {
 
     @Override
     public TracingResult account(long operations) {
-        SpanLedger.Balance spans = accounting.balance();
+        SpanAccounting.Balance spans = accounting.balance();
         pipeline.flush();
         return new TracingResult(
                 selection.mode(),

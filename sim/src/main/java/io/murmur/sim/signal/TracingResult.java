@@ -28,7 +28,7 @@ public record TracingResult(
         long spansExported,
         long spansDropped,
         long spansAggregated,
-        List<Red> red,
+        List<SpanStatistics> red,
         List<Metric> metrics) {
     public TracingResult {
         red = List.copyOf(red);
@@ -62,7 +62,7 @@ public record TracingResult(
                 found,
                 spansEnded,
                 "spans ended",
-                red.stream().mapToLong(Red::count).sum(),
+                red.stream().mapToLong(SpanStatistics::count).sum(),
                 "are in the statistics by name");
         switch (mode) {
             case OFF, COUNTED -> equal(found, spansCreated, "spans were created", 0, "were expected");

@@ -28,7 +28,7 @@ public record Estimate(int runs, double mean, double low, double high) {
      * Estimates a proportion from values that are 0 or 1. Uses the Wilson score interval (1927), which remains valid
      * when all values are equal.
      */
-    public static Estimate ofShare(List<Double> values) {
+    public static Estimate ofProportion(List<Double> values) {
         int runs = values.size();
         double share = values.stream().mapToDouble(value -> value).average().orElseThrow();
         double square = NORMAL * NORMAL / runs;
@@ -43,7 +43,7 @@ public record Estimate(int runs, double mean, double low, double high) {
     }
 
     /** Returns whether the interval is symmetric about the mean. */
-    boolean isEven() {
+    boolean isSymmetric() {
         return Math.abs(low + high - 2 * mean) <= 1e-9 * Math.max(1, Math.abs(mean));
     }
 

@@ -81,7 +81,7 @@ public final class Sweep {
     }
 
     /** Runs the missing simulations, adding each to the file as it finishes. */
-    public void play(SweepFile file, Listener listener) {
+    public void run(SweepFile file, Listener listener) {
         Deque<Pending> pending = pending();
         long largest = pending.stream()
                 .mapToLong(each -> each.point.experiment().bytes())
@@ -92,7 +92,8 @@ public final class Sweep {
         try (ExecutorService workers = Executors.newFixedThreadPool(parallelism)) {
             List<CompletableFuture<Void>> all = new ArrayList<>();
             for (int i = 0; i < parallelism; i++) {
-                all.add(CompletableFuture.runAsync(() -> work(pending, threads / parallelism, file, listener), workers));
+                all.add(CompletableFuture.runAsync(
+                        () -> work(pending, threads / parallelism, file, listener), workers));
             }
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
         } catch (CompletionException failed) {

@@ -19,8 +19,9 @@ public record SweepPoint(Map<String, String> values, Experiment experiment, List
 
     /** Returns a hash of the build and of everything else that determines the outcome, except the seed. */
     String subject() {
-        String description = Build.VERSION + " " + RunningCode.MARK + " " + experiment.subject();
-        return UUID.nameUUIDFromBytes(description.getBytes(StandardCharsets.UTF_8)).toString();
+        String description = Build.VERSION + " " + BuildFingerprint.CHECKSUM + " " + experiment.subject();
+        return UUID.nameUUIDFromBytes(description.getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /** Returns the estimate of each figure that at least one run has. */
@@ -31,7 +32,7 @@ public record SweepPoint(Map<String, String> values, Experiment experiment, List
                         figures.computeIfAbsent(name, _ -> new ArrayList<>()).add(value)));
         Map<String, Estimate> estimates = new LinkedHashMap<>();
         figures.forEach((name, values) ->
-                estimates.put(name, name.equals(HELD) ? Estimate.ofShare(values) : Estimate.of(values)));
+                estimates.put(name, name.equals(HELD) ? Estimate.ofProportion(values) : Estimate.of(values)));
         return estimates;
     }
 }

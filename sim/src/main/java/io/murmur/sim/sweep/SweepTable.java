@@ -62,7 +62,7 @@ public final class SweepTable {
         String mean = number(estimate.mean());
         String bounds = !estimate.isBounded()
                 ? ""
-                : estimate.isEven()
+                : estimate.isSymmetric()
                         ? " ± " + number(estimate.high() - estimate.mean())
                         : " (" + number(estimate.low()) + " to " + number(estimate.high()) + ")";
         return mean + bounds + (estimate.runs() < runs ? " (" + estimate.runs() + " runs)" : "");

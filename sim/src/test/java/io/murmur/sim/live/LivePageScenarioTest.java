@@ -79,7 +79,7 @@ class LivePageScenarioTest {
 
     private static void play(LivePage page, int agents, long seed) {
         Scenario update = Scenario.update(agents, 3, TimingKind.LOCKSTEP, 0);
-        RunRecorder recorder = new RunRecorder(List.of(page.scribe()), update);
+        RunRecorder recorder = new RunRecorder(List.of(page.listener()), update);
         Simulation.play(
                 update,
                 new Options(seed, 2, 0),
@@ -122,7 +122,7 @@ class LivePageScenarioTest {
                 now[i] = (byte) (random.nextInt(200) < round ? random.nextInt(4) : before[i]);
             }
             byte[] page = before.clone();
-            apply(page, PixelChanges.take(before, now));
+            apply(page, PixelChanges.diff(before, now));
             assertArrayEquals(now, page);
             assertArrayEquals(now, before, "the first picture is updated in place");
         }

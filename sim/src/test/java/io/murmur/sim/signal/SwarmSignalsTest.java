@@ -62,8 +62,8 @@ class SwarmSignalsTest {
         }
     }
 
-    private static Traced play(Scenario scenario, Choice selection, Options options, int spansMax) {
-        Recorder recorder = new Recorder(spansMax);
+    private static Traced play(Scenario scenario, SpanSelection selection, Options options, int spansMax) {
+        SpanRecorder recorder = new SpanRecorder(spansMax);
         int partitions = (scenario.places() + options.shardSize() - 1) / options.shardSize();
         RunIdentity subject = new RunIdentity(scenario.name(), options.seed(), partitions);
         try (SwarmSignals signals = new SwarmSignals(subject, selection, null, recorder)) {
@@ -72,7 +72,7 @@ class SwarmSignalsTest {
         }
     }
 
-    private static Traced play(Scenario scenario, Choice selection) {
+    private static Traced play(Scenario scenario, SpanSelection selection) {
         return play(scenario, selection, OPTIONS, PLENTY);
     }
 
@@ -87,13 +87,16 @@ class SwarmSignalsTest {
     static Stream<Arguments> swarmsAndSelections() {
         return Stream.of(FLAT, LATENT, TREE)
                 .flatMap(scenario -> Stream.of(
-                                Choice.counted(), Choice.sampled(0.01), Choice.all(), Choice.of(window(1, 3, 5, 6)))
+                                SpanSelection.counted(),
+                                SpanSelection.sampled(0.01),
+                                SpanSelection.all(),
+                                SpanSelection.of(window(1, 3, 5, 6)))
                         .map(selection -> Arguments.of(scenario, selection)));
     }
 
     @ParameterizedTest
     @MethodSource("swarmsAndSelections")
-    void operationsAndSpansAddUpAndTheRunStaysTheSame(Scenario scenario, Choice selection) {
+    void operationsAndSpansAddUpAndTheRunStaysTheSame(Scenario scenario, SpanSelection selection) {
         Traced traced = play(scenario, selection);
         Result silent = Simulation.play(scenario, OPTIONS, Progress.UNSEEN);
 
@@ -120,11 +123,11 @@ class SwarmSignalsTest {
     @Test
     void modeAllCreatesASpanForEveryOperation() {
         for (Scenario scenario : List.of(FLAT, TREE)) {
-            TracingResult tracing = play(scenario, Choice.all()).tracing();
+            TracingResult tracing = play(scenario, SpanSelection.all()).tracing();
             assertEquals(tracing.operations(), tracing.spansEnded());
             assertEquals(
                     tracing.operations(),
-                    tracing.red().stream().mapToLong(Red::count).sum());
+                    tracing.red().stream().mapToLong(SpanStatistics::count).sum());
         }
     }
 
@@ -138,7 +141,7 @@ class SwarmSignalsTest {
 
     @Test
     void modeCountedCreatesNoSpans() {
-        Traced traced = play(FLAT, Choice.counted());
+        Traced traced = play(FLAT, SpanSelection.counted());
         assertEquals(0, traced.tracing().spansCreated());
         assertEquals(List.of(), traced.spans());
         long rounds = counted(traced, MurmurMetrics.GOSSIP_ROUNDS.name(), Map.of());
@@ -147,21 +150,21 @@ class SwarmSignalsTest {
 
     @Test
     void theSampleIsBoundedPerNameAndInTotal() {
-        Traced traced = play(FLAT, Choice.all());
+        Traced traced = play(FLAT, SpanSelection.all());
         Map<String, Long> perName = traced.spans().stream()
                 .collect(Collectors.groupingBy(span -> span.getName() + span.getKind(), Collectors.counting()));
-        Map<String, Long> red =
-                traced.tracing().red().stream().collect(Collectors.toMap(each -> each.name() + each.kind(), Red::count));
+        Map<String, Long> red = traced.tracing().red().stream()
+                .collect(Collectors.toMap(each -> each.name() + each.kind(), SpanStatistics::count));
         assertEquals(red.keySet(), perName.keySet());
         perName.forEach((name, count) ->
-                assertEquals(Math.min(red.getOrDefault(name, 0L), SpanLedger.SAMPLE_PER_NAME), count, name));
-        assertTrue(traced.spans().size() <= SpanLedger.SAMPLE_MAX);
+                assertEquals(Math.min(red.getOrDefault(name, 0L), SpanAccounting.SAMPLE_PER_NAME), count, name));
+        assertTrue(traced.spans().size() <= SpanAccounting.SAMPLE_MAX);
     }
 
     @Test
     void failedExchangesAreCountedAsErrors() {
-        Traced traced = play(FLAT, Choice.all());
-        Red exchanges = traced.tracing().red().stream()
+        Traced traced = play(FLAT, SpanSelection.all());
+        SpanStatistics exchanges = traced.tracing().red().stream()
                 .filter(red -> red.name().equals("exchange") && red.kind() == SpanKind.CLIENT)
                 .findFirst()
                 .orElseThrow();
@@ -173,7 +176,7 @@ class SwarmSignalsTest {
 
     @Test
     void eachEndOfASampledExchangeIsReportedByItsOwnAgent() {
-        List<SpanData> spans = play(FLAT, Choice.sampled(0.02)).spans();
+        List<SpanData> spans = play(FLAT, SpanSelection.sampled(0.02)).spans();
         Map<String, SpanData> byId =
                 spans.stream().collect(Collectors.toMap(SpanData::getSpanId, Function.identity(), (a, b) -> a));
         List<SpanData> responses = spans.stream()
@@ -196,8 +199,8 @@ class SwarmSignalsTest {
     void aWindowShowsExactlyWhatItsAgentsDidInItsRounds() {
         for (Scenario scenario : List.of(FLAT, LATENT, TREE)) {
             Window window = window(0, 2, 17, 130);
-            Set<String> seen = play(scenario, Choice.of(window)).ids();
-            Set<String> expected = play(scenario, Choice.sampled(1)).spans().stream()
+            Set<String> seen = play(scenario, SpanSelection.of(window)).ids();
+            Set<String> expected = play(scenario, SpanSelection.sampled(1)).spans().stream()
                     .filter(span -> Set.of("agent 17", "agent 130")
                             .contains(String.valueOf(span.getResource().getAttribute(MurmurAttributes.AGENT_NAME))))
                     .filter(span -> {
@@ -213,7 +216,8 @@ class SwarmSignalsTest {
 
     @Test
     void rejectedSpansAreCountedAsDropped() {
-        TracingResult tracing = play(FLAT, Choice.sampled(1), OPTIONS, 1_000).tracing();
+        TracingResult tracing =
+                play(FLAT, SpanSelection.sampled(1), OPTIONS, 1_000).tracing();
         assertTrue(tracing.spansDropped() > 0);
         assertTrue(tracing.spansExported() <= 1_000);
         assertEquals(List.of(), tracing.discrepancies());
@@ -232,7 +236,7 @@ class SwarmSignalsTest {
         Logger sdk = Logger.getLogger("io.opentelemetry.sdk");
         sdk.addHandler(handler);
         try {
-            new SwarmSignals(new RunIdentity("nothing", SEED, 4), Choice.all(), null, null).close();
+            new SwarmSignals(new RunIdentity("nothing", SEED, 4), SpanSelection.all(), null, null).close();
         } finally {
             sdk.removeHandler(handler);
         }

@@ -8,7 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TracingResultTest {
-    private static final List<Red> RED = List.of(new Red("exchange", SpanKind.CLIENT, 40, 1, 0, 0, 0));
+    private static final List<SpanStatistics> RED =
+            List.of(new SpanStatistics("exchange", SpanKind.CLIENT, 40, 1, 0, 0, 0));
 
     private static TracingResult sampled(
             long operations, long counted, long without, long created, long ended, long exported, long dropped) {

@@ -70,14 +70,14 @@ class SweepTest {
     void aResumedSweepSkipsFinishedRuns(@TempDir Path directory) throws IOException {
         Path json = directory.resolve("sweep.json");
         SweepFile before = SweepFile.open(json);
-        sweep("value=1..2", 3).play(before, (done, all) -> {});
+        sweep("value=1..2", 3).run(before, (done, all) -> {});
         before.write();
         ran.clear();
 
         Sweep larger = sweep("value=1..3", 4);
         SweepFile after = SweepFile.open(json);
         assertEquals(6, larger.resume(after));
-        larger.play(after, (done, all) -> {});
+        larger.run(after, (done, all) -> {});
         assertEquals(Set.of("1/4", "2/4", "3/1", "3/2", "3/3", "3/4"), ran);
         assertTrue(larger.points().stream().allMatch(point -> point.runs().size() == 4));
     }
@@ -93,7 +93,7 @@ class SweepTest {
     @Test
     void runsWithoutAFigureAreNotInItsMean() throws IOException {
         Sweep sweep = sweep("value=1", 4);
-        sweep.play(SweepFile.open(null), (done, all) -> {});
+        sweep.run(SweepFile.open(null), (done, all) -> {});
         Estimate sum = sweep.points().getFirst().estimates().get("sum");
         assertEquals(3, sum == null ? 0 : sum.runs()); // 2, 4 and 5, but not 3
         assertEquals(11.0 / 3, sum == null ? 0 : sum.mean(), 1e-9);
@@ -109,7 +109,7 @@ class SweepTest {
         assertEquals(3.182, Estimate.quantile(3), 0.01);
         assertEquals(2.262, Estimate.quantile(9), 0.002);
         assertFalse(Estimate.of(List.of(1.0)).isBounded());
-        Estimate always = Estimate.ofShare(Collections.nCopies(20, 1.0));
+        Estimate always = Estimate.ofProportion(Collections.nCopies(20, 1.0));
         assertEquals(0.8389, always.low(), 0.0001);
         assertEquals(1, always.high());
     }

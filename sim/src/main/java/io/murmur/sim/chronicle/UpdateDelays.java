@@ -5,28 +5,28 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Update delays per agent, in nanoseconds: individual delays for the first few updates, and aggregates over all. */
-final class Delays {
+final class UpdateDelays {
     private final int kept;
     private final List<long[]> perUpdate = new CopyOnWriteArrayList<>();
     private final int[] counts;
     private final long[] sums;
-    private final long[] least;
-    private final long[] most;
+    private final long[] min;
+    private final long[] max;
 
     /**
      * Creates empty statistics.
      *
      * @param kept the number of updates whose delays are stored individually
      */
-    Delays(int places, int kept) {
+    UpdateDelays(int places, int kept) {
         this.kept = kept;
         counts = new int[places];
         sums = new long[places];
-        least = new long[places];
-        most = new long[places];
+        min = new long[places];
+        max = new long[places];
     }
 
-    void wrote() {
+    void onWrite() {
         if (perUpdate.size() < kept) {
             long[] delays = new long[counts.length];
             Arrays.fill(delays, -1);
@@ -34,7 +34,7 @@ final class Delays {
         }
     }
 
-    void took(WrittenUpdate update, int agent, long nanos) {
+    void onApply(WrittenUpdate update, int agent, long nanos) {
         long delay = nanos - update.nanos();
         if (update.number() <= perUpdate.size()) {
             long[] delays = perUpdate.get(update.number() - 1);
@@ -43,8 +43,8 @@ final class Delays {
             }
             delays[agent] = delay;
         }
-        least[agent] = counts[agent] == 0 ? delay : Math.min(least[agent], delay);
-        most[agent] = Math.max(most[agent], delay);
+        min[agent] = counts[agent] == 0 ? delay : Math.min(min[agent], delay);
+        max[agent] = Math.max(max[agent], delay);
         sums[agent] += delay;
         counts[agent]++;
     }
@@ -59,15 +59,15 @@ final class Delays {
         return counts[agent];
     }
 
-    long least(int agent) {
-        return least[agent];
+    long min(int agent) {
+        return min[agent];
     }
 
     long mean(int agent) {
         return sums[agent] / Math.max(1, counts[agent]);
     }
 
-    long most(int agent) {
-        return most[agent];
+    long max(int agent) {
+        return max[agent];
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
  * @param writesPerSecond the write rate of the entire swarm
  * @param exchanges the sample size behind the latencies and the loss
  */
-record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchanges) {
+record ObservedSwarm(Map<String, String> options, double writesPerSecond, int exchanges) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int UNAUTHORIZED = 401;
@@ -26,7 +26,7 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
     private static final int NANOS_PER_MILLI = 1_000_000;
 
     /** Returns whether the source is an agent's URL rather than a file. */
-    static boolean isNamed(String source) {
+    static boolean isUrl(String source) {
         return source.startsWith("http://") || source.startsWith("https://");
     }
 
@@ -37,10 +37,9 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
      * @param token the bearer token, or empty for none
      * @throws IOException if a request fails
      */
-    static SeenSwarm ask(String api, String token) throws IOException {
+    static ObservedSwarm fetch(String api, String token) throws IOException {
         String base = api.endsWith("/") ? api.substring(0, api.length() - 1) : api;
-        try (HttpClient client =
-                HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             JsonNode network = get(client, base + "/v1/network", token);
             JsonNode count = get(client, base + "/v1/count", token);
             return of(network, count.path("live").asInt(network.path("members").asInt()));
@@ -66,7 +65,7 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
     }
 
     /** Parses a {@code /v1/network} response for a swarm of the given size. */
-    static SeenSwarm of(JsonNode network, int agents) {
+    static ObservedSwarm of(JsonNode network, int agents) {
         Map<String, String> options = new LinkedHashMap<>();
         options.put("agents", Integer.toString(agents));
         options.put("zones", Integer.toString(Math.max(1, network.path("zones").size())));
@@ -87,7 +86,7 @@ record SeenSwarm(Map<String, String> options, double writesPerSecond, int exchan
         network.path("settings")
                 .forEach(setting -> options.put(
                         setting.path("path").asText(), setting.path("value").asText()));
-        return new SeenSwarm(
+        return new ObservedSwarm(
                 options,
                 network.path("writesPerSecond").asDouble(),
                 network.path("exchanges").asInt());

@@ -2,10 +2,10 @@ package io.murmur.sim.cli;
 
 import io.murmur.sim.chronicle.AgentsFile;
 import io.murmur.sim.chronicle.CurveFile;
+import io.murmur.sim.chronicle.RecordingCollector;
 import io.murmur.sim.chronicle.RunListener;
 import io.murmur.sim.chronicle.RunRecorder;
-import io.murmur.sim.chronicle.RunStory;
-import io.murmur.sim.chronicle.StoryScribe;
+import io.murmur.sim.chronicle.RunRecording;
 import io.murmur.sim.live.LivePage;
 import io.murmur.sim.report.HtmlReport;
 import io.murmur.sim.report.RunRequest;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that record a run in detail. */
-final class RecordOptions implements AutoCloseable {
+final class RecordingOptions implements AutoCloseable {
     @Option(
             names = "--curve",
             paramLabel = "FILE",
@@ -52,14 +52,13 @@ final class RecordOptions implements AutoCloseable {
             arity = "0..1",
             fallbackValue = "0",
             paramLabel = "PORT",
-            description =
-                    "Serves a live view of the run on localhost, with one pixel per agent. Without PORT, uses"
-                            + " any free port.")
+            description = "Serves a live view of the run on localhost, with one pixel per agent. Without PORT, uses"
+                    + " any free port.")
     @Nullable
     Integer live;
 
     private final List<RunListener> listeners = new ArrayList<>();
-    private final Deque<RunStory> recordings = new ArrayDeque<>();
+    private final Deque<RunRecording> recordings = new ArrayDeque<>();
     private @Nullable HtmlReport page;
     private @Nullable LivePage livePage;
 
@@ -94,18 +93,19 @@ final class RecordOptions implements AutoCloseable {
         if (live != null) {
             LivePage opened = new LivePage(live);
             livePage = opened;
-            listeners.add(opened.scribe());
+            listeners.add(opened.listener());
             err.println("Live view: " + opened.address());
         }
         if (curve != null) {
             listeners.add(new CurveFile(curve));
         }
         if (agentsCsv != null) {
-            listeners.add(new AgentsFile(agentsCsv, request.scenario().workload().writes()));
+            listeners.add(
+                    new AgentsFile(agentsCsv, request.scenario().workload().writes()));
         }
         if (report != null) {
             page = new HtmlReport(request);
-            listeners.add(new StoryScribe(request.scenario(), recordings::add));
+            listeners.add(new RecordingCollector(request.scenario(), recordings::add));
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the swarms of {@code --like} from a real agent's configuration and the command's options. */
-final class LikeReal {
+final class SwarmSpecFactory {
     /** The options that can be swept. Protocol settings can be swept too, by path. */
     static final List<String> OPTIONS =
             List.of("agents", "zones", "fanout", "topology", "loss", "latency", "zone-latency");
@@ -41,11 +41,11 @@ final class LikeReal {
      * @param seen the running agent's view; null if a file is used
      * @param environment variables that may override settings, as they do for an agent
      */
-    LikeReal(
+    SwarmSpecFactory(
             SwarmOptions swarm,
             WhatIfOptions whatIf,
             @Nullable String file,
-            @Nullable SeenSwarm seen,
+            @Nullable ObservedSwarm seen,
             @Nullable Integer agents,
             Map<String, String> environment) {
         this.swarm = swarm;
@@ -76,20 +76,20 @@ final class LikeReal {
     }
 
     /** Returns whether an option or setting can be swept, that is, whether it affects either topology. */
-    static boolean isVariable(String name) {
+    static boolean isSweepable(String name) {
         return OPTIONS.contains(name)
                 || (ConfigReader.settings().contains(name) && ProtocolSettings.contains(name, true));
     }
 
     /** Returns the swarm with the given values overriding the command's. */
-    SwarmSpec prospect(Map<String, String> changed) {
+    SwarmSpec create(Map<String, String> changed) {
         Map<String, String> values = new LinkedHashMap<>(given);
         changed.forEach((name, value) -> values.put(ALIASES.getOrDefault(name, name), value));
         int agents = integer(values, "agents", 2, AGENTS_MAX);
         Config config = config(values);
         for (String name : changed.keySet()) {
             if (name.contains(".") && !ProtocolSettings.contains(name, config.hierarchical())) {
-                throw swarm.wrong("--sweep " + name + " has no effect with topology "
+                throw swarm.usageError("--sweep " + name + " has no effect with topology "
                         + (config.hierarchical() ? "hierarchical" : "flat"));
             }
         }
@@ -116,7 +116,7 @@ final class LikeReal {
                     ? ConfigReader.read("the agent", "", options, Map.of())
                     : ConfigReader.read(Path.of(file), options, environment);
         } catch (ConfigException e) {
-            throw swarm.wrong("--like: " + e.getMessage());
+            throw swarm.usageError("--like: " + e.getMessage());
         }
     }
 
@@ -128,9 +128,9 @@ final class LikeReal {
                 return value;
             }
         } catch (NumberFormatException e) {
-            throw swarm.wrong(option + " " + text + " is not an integer", e);
+            throw swarm.usageError(option + " " + text + " is not an integer", e);
         }
-        throw swarm.wrong(option + " " + text + " must be between " + min + " and " + max);
+        throw swarm.usageError(option + " " + text + " must be between " + min + " and " + max);
     }
 
     private double fraction(Map<String, String> values, String option) {
@@ -141,9 +141,9 @@ final class LikeReal {
                 return value;
             }
         } catch (NumberFormatException e) {
-            throw swarm.wrong(option + " " + text + " is not a number", e);
+            throw swarm.usageError(option + " " + text + " is not a number", e);
         }
-        throw swarm.wrong(option + " " + text + " must be between 0 and 1");
+        throw swarm.usageError(option + " " + text + " must be between 0 and 1");
     }
 
     private Latency latency(Map<String, String> values, String option) {
@@ -152,7 +152,7 @@ final class LikeReal {
             long median = ConfigDuration.parse(text).nanos();
             return new Latency.LogNormal(median, Math.multiplyExact(P99_TIMES, median));
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw swarm.wrong(option + " " + text + " is not a duration such as 500us or 2ms", e);
+            throw swarm.usageError(option + " " + text + " is not a duration such as 500us or 2ms", e);
         }
     }
 }

@@ -12,21 +12,21 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a {@link RunStory} of each run for the HTML report. */
-public final class StoryScribe implements RunListener, DatagramSink {
+/** Collects a {@link RunRecording} of each run for the HTML report. */
+public final class RecordingCollector implements RunListener, DatagramSink {
     /** Only this many updates of a run, the earliest, get a curve. */
     private static final int CURVES_MAX = 200;
     /** Bounds the memory of spread trees, in agents times updates. The first update always gets a tree. */
     private static final int TREES_MAX = 4_000_000;
 
     private Scenario scenario;
-    private final Consumer<RunStory> finished;
+    private final Consumer<RunRecording> finished;
     private final List<Curve> curves = new ArrayList<>();
     private final List<SpreadTree> trees = new CopyOnWriteArrayList<>();
     private DeathLog deaths = new DeathLog();
     private ElectionLog elections = new ElectionLog();
     private RoundSeries series = new RoundSeries();
-    private Lives lifecycles = new Lives(0);
+    private LifecycleTracker lifecycles = new LifecycleTracker(0);
     private long[] before = new long[0];
     private long seed;
     private long startNanos;
@@ -36,32 +36,32 @@ public final class StoryScribe implements RunListener, DatagramSink {
      *
      * @param finished receives the recording of each run
      */
-    public StoryScribe(Scenario scenario, Consumer<RunStory> finished) {
+    public RecordingCollector(Scenario scenario, Consumer<RunRecording> finished) {
         this.scenario = scenario;
         this.finished = finished;
     }
 
     @Override
-    public void prepares(Scenario next) {
+    public void onPrepare(Scenario next) {
         scenario = next;
         curves.clear();
         trees.clear();
         deaths = new DeathLog();
         elections = new ElectionLog();
         series = new RoundSeries();
-        lifecycles = new Lives(next.places());
+        lifecycles = new LifecycleTracker(next.places());
     }
 
     @Override
-    public void begins(Swarm swarm) {
+    public void onStart(Swarm swarm) {
         seed = swarm.plan().seed();
         startNanos = Swarm.EPOCH_NANOS;
         before = figures(swarm);
-        lifecycles.look(swarm, _ -> {});
+        lifecycles.poll(swarm, _ -> {});
     }
 
     @Override
-    public void wrote(WrittenUpdate update) {
+    public void onWrite(WrittenUpdate update) {
         if (curves.size() < CURVES_MAX) {
             curves.add(new Curve(seed, update.number()));
         }
@@ -75,17 +75,17 @@ public final class StoryScribe implements RunListener, DatagramSink {
     }
 
     @Override
-    public void took(WrittenUpdate update, int agent, long from, long nowNanos) {
+    public void onApply(WrittenUpdate update, int agent, long from, long nowNanos) {
         SpreadTree tree = tree(update);
         if (tree != null) {
-            tree.took(agent, from, nowNanos);
+            tree.onApply(agent, from, nowNanos);
         }
     }
 
     @Override
-    public void saw(int agent, long nowNanos, Event event) {
-        deaths.saw(nowNanos, event);
-        elections.saw(agent, nowNanos - startNanos, event);
+    public void onEvent(int agent, long nowNanos, Event event) {
+        deaths.onEvent(nowNanos, event);
+        elections.onEvent(agent, nowNanos - startNanos, event);
     }
 
     @Override
@@ -109,16 +109,16 @@ public final class StoryScribe implements RunListener, DatagramSink {
     }
 
     @Override
-    public void held(WrittenUpdate update, long sinceNanos, long holders, long live) {
+    public void onProgress(WrittenUpdate update, long sinceNanos, long holders, long live) {
         if (update.number() <= curves.size()) {
             curves.get(update.number() - 1).add(sinceNanos, holders, live);
         }
     }
 
     @Override
-    public void passed(Swarm swarm) {
+    public void onRoundEnd(Swarm swarm) {
         long crashed = swarm.nowNanos() - roundNanos(swarm);
-        lifecycles.look(swarm, agent -> deaths.crashed(agent, crashed));
+        lifecycles.poll(swarm, agent -> deaths.crashed(agent, crashed));
         long[] now = figures(swarm);
         long[] change = IntStream.range(0, now.length)
                 .mapToLong(i -> now[i] - before[i])
@@ -134,24 +134,29 @@ public final class StoryScribe implements RunListener, DatagramSink {
     private long[] figures(Swarm swarm) {
         Figures figures = swarm.figures();
         return new long[] {
-            figures.sent(), figures.lost(), figures.bytesSent(), deaths.believed(), elections.count(), lifecycles.running()
+            figures.sent(),
+            figures.lost(),
+            figures.bytesSent(),
+            deaths.declarations(),
+            elections.count(),
+            lifecycles.running()
         };
     }
 
     @Override
-    public void ends(Swarm swarm) {
-        finished.accept(new RunStory(curves, details(swarm)));
+    public void onFinish(Swarm swarm) {
+        finished.accept(new RunRecording(curves, details(swarm)));
     }
 
-    private RunStory.Details details(Swarm swarm) {
+    private RunRecording.Details details(Swarm swarm) {
         List<Long> live = new ArrayList<>();
         long running = 0;
         for (long change : column(5)) {
             running += change;
             live.add(running);
         }
-        return new RunStory.Details(
-                Moment.millis(roundNanos(swarm)),
+        return new RunRecording.Details(
+                Durations.millis(roundNanos(swarm)),
                 series.width(),
                 column(0),
                 column(1),
@@ -160,11 +165,11 @@ public final class StoryScribe implements RunListener, DatagramSink {
                 column(4),
                 live,
                 deaths.waves(startNanos),
-                deaths.wrong(),
+                deaths.falsePositives(),
                 elections.count(),
                 elections.first(),
                 GroupTree.of(swarm),
-                new SlowPaths(scenario, swarm, lifecycles, startNanos).of(trees));
+                new SlowPathFinder(scenario, swarm, lifecycles, startNanos).of(trees));
     }
 
     private List<Long> column(int figure) {

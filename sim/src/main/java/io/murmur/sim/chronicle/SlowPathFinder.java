@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Locale;
 
 /** Finds the slowest update paths and the causes of their delays. */
-final class SlowPaths {
+final class SlowPathFinder {
     private static final int PATHS_MAX = 3;
 
     private final Scenario scenario;
     private final Swarm swarm;
-    private final Lives lifecycles;
+    private final LifecycleTracker lifecycles;
     private final long startNanos;
     private final long intervalNanos;
 
-    SlowPaths(Scenario scenario, Swarm swarm, Lives lifecycles, long startNanos) {
+    SlowPathFinder(Scenario scenario, Swarm swarm, LifecycleTracker lifecycles, long startNanos) {
         this.scenario = scenario;
         this.swarm = swarm;
         this.lifecycles = lifecycles;
@@ -67,7 +67,7 @@ final class SlowPaths {
             to = from;
         }
         return new SlowPath(
-                tree.update().number(), Moment.millis(tree.update().nanos() - startNanos), hops, missing(tree));
+                tree.update().number(), Durations.millis(tree.update().nanos() - startNanos), hops, missing(tree));
     }
 
     private int index(long id) {
@@ -82,7 +82,7 @@ final class SlowPaths {
     private SlowPath.Hop hop(SpreadTree tree, int from, int to) {
         long had = tree.nanos(from);
         long got = tree.nanos(to);
-        return new SlowPath.Hop(from, to, Moment.millis(got), Moment.millis(got - had), why(tree, from, to));
+        return new SlowPath.Hop(from, to, Durations.millis(got), Durations.millis(got - had), why(tree, from, to));
     }
 
     /** Describes what delayed an update between two agents. Observed causes come before inferred ones. */
@@ -99,7 +99,7 @@ final class SlowPaths {
                     Locale.ROOT,
                     "agent %,d was down until %,.0f ms",
                     to,
-                    Moment.millis(Math.max(0, lifecycles.started(to) - written))));
+                    Durations.millis(Math.max(0, lifecycles.started(to) - written))));
         }
         for (Fault fault : scenario.faults()) {
             if (fault.severs() && round(had) < fault.to() && round(got) >= fault.from()) {
@@ -115,7 +115,7 @@ final class SlowPaths {
                     tree.lost(to) == 1 ? "datagram" : "datagrams",
                     to));
         }
-        int served = tree.told(tree.source(to), tree.nanos(to));
+        int served = tree.servedBy(tree.source(to), tree.nanos(to));
         if (served > 0) {
             why.add(String.format(
                     Locale.ROOT, "agent %,d sent it to %,d %s first", from, served, served == 1 ? "peer" : "peers"));

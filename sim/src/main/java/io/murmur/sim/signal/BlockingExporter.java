@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Exports spans synchronously. Simulated time stands still meanwhile, so a slow receiver causes no drops. Once a batch
  * fails after the exporter's retries, all later batches are dropped.
  */
-final class Outlet {
+final class BlockingExporter {
     private static final long TIMEOUT_SECONDS = 60;
 
     private final SpanExporter exporter;
@@ -19,7 +19,7 @@ final class Outlet {
     private final AtomicLong dropped = new AtomicLong();
     private volatile boolean failed;
 
-    Outlet(SpanExporter exporter) {
+    BlockingExporter(SpanExporter exporter) {
         this.exporter = exporter;
     }
 

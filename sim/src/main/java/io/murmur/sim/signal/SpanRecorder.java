@@ -8,11 +8,11 @@ import java.util.Collection;
 import java.util.List;
 
 /** A bounded in-memory span exporter. Rejects a batch that does not fit. */
-public final class Recorder implements SpanExporter {
+public final class SpanRecorder implements SpanExporter {
     private final int spansMax;
     private final List<SpanData> spans = new ArrayList<>();
 
-    public Recorder(int spansMax) {
+    public SpanRecorder(int spansMax) {
         this.spansMax = spansMax;
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs a forecast as one point of a sweep. Each figure is the median of a run. */
-record RehearsalExperiment(SwarmSpec spec) implements Experiment {
+record ForecastExperiment(SwarmSpec spec) implements Experiment {
     private static final long AGENT_BYTES = 16 << 10;
     private static final long BASE_BYTES = 64 << 20;
 
@@ -21,12 +21,12 @@ record RehearsalExperiment(SwarmSpec spec) implements Experiment {
 
     @Override
     public String subject() {
-        return spec.subject() + ForecastPlan.USUAL;
+        return spec.subject() + ForecastPlan.DEFAULT;
     }
 
     @Override
     public Map<String, Double> run(long seed, int threads) {
-        ForecastResult result = Forecaster.of(spec, ForecastPlan.USUAL, seed, threads);
+        ForecastResult result = Forecaster.of(spec, ForecastPlan.DEFAULT, seed, threads);
         Map<String, Double> figures = new LinkedHashMap<>();
         putMedian(figures, "update ms", result.updateMillis());
         putMedian(figures, "death ms", result.deathMillis());

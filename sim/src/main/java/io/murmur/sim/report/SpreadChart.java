@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param theory the theoretical curve, or null if it does not apply
  * @param reached the times at which the updates reached given fractions of the agents
  */
-record SpreadPicture(
+record SpreadChart(
         String unit,
         int updates,
         List<Double> times,
@@ -51,7 +51,7 @@ record SpreadPicture(
             @Nullable Double median,
             @Nullable Double most) {}
 
-    static SpreadPicture of(Scenario scenario, List<Curve> curves) {
+    static SpreadChart of(Scenario scenario, List<Curve> curves) {
         boolean lockstep = scenario.timing() == TimingKind.LOCKSTEP;
         long roundNanos = scenario.settings().gossip().intervalNanos();
         double unitNanos = lockstep ? roundNanos : NANOS_PER_MILLI;
@@ -62,7 +62,7 @@ record SpreadPicture(
                 .map(step -> step * stepNanos / unitNanos)
                 .boxed()
                 .toList();
-        return new SpreadPicture(
+        return new SpreadChart(
                 lockstep ? "rounds" : "ms",
                 curves.size(),
                 times,

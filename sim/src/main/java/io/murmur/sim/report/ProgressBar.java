@@ -5,13 +5,13 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /** A progress bar that shows the fraction of agents that have the update. */
-public final class Bar implements Progress {
+public final class ProgressBar implements Progress {
     private static final int WIDTH = 40;
     private static final String CLEAR = "\r\u001b[K";
 
     private final PrintWriter out;
 
-    public Bar(PrintWriter out) {
+    public ProgressBar(PrintWriter out) {
         this.out = out;
     }
 

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints a scenario's summary, its faults and the recovery time of each. */
-final class AftermathTable {
+final class FaultTable {
     private static final int WIDTH = 110;
     /** A scenario may repeat a fault a thousand times. */
     private static final int LINES_MAX = 24;
 
     private final PrintWriter out;
 
-    AftermathTable(PrintWriter out) {
+    FaultTable(PrintWriter out) {
         this.out = out;
     }
 
@@ -54,7 +54,7 @@ final class AftermathTable {
             out.println("  and " + (incidents.size() - LINES_MAX) + " more");
         }
         if (incidents.size() < all.size()) {
-            out.println("  " + FaultWords.many(all.size() - incidents.size(), "fault") + " affected no agent");
+            out.println("  " + FaultDescriptions.plural(all.size() - incidents.size(), "fault") + " affected no agent");
         }
         out.printf(
                 Locale.ROOT,
@@ -82,6 +82,8 @@ final class AftermathTable {
                         rounds,
                         rounds == 1 ? "" : "s",
                         rounds * seconds);
-        out.printf("  %-20s %-54s %s%n", FaultWords.when(incident.fault()), FaultWords.what(incident), recovered);
+        out.printf(
+                "  %-20s %-54s %s%n",
+                FaultDescriptions.when(incident.fault()), FaultDescriptions.what(incident), recovered);
     }
 }

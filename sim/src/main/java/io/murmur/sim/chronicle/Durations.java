@@ -1,10 +1,10 @@
 package io.murmur.sim.chronicle;
 
 /** Converts durations to the unit that reports use. */
-final class Moment {
+final class Durations {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private Moment() {}
+    private Durations() {}
 
     static double millis(long nanos) {
         return nanos / NANOS_PER_MILLI;

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /** Distinguishes builds of the same version, because changed code gives different results. */
-public final class RunningCode {
+public final class BuildFingerprint {
     private static final List<Class<?>> PARTS = List.of(Agent.class, Hierarchy.class, Swarm.class);
 
     /** A checksum of the jars that determine a simulated swarm's behaviour. */
-    public static final String MARK = mark();
+    public static final String CHECKSUM = checksum();
 
-    private RunningCode() {}
+    private BuildFingerprint() {}
 
-    private static String mark() {
+    private static String checksum() {
         CRC32 sum = new CRC32();
         try {
             for (Class<?> part : PARTS) {

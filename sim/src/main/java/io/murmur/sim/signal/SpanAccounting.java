@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Accounts for every span of a run on the thread that ended it: counts it, aggregates it by name and kind, and exports
  * it if the mode requires. State is thread-local to avoid contention, and is merged at the end of the run.
  */
-final class SpanLedger implements SpanProcessor {
+final class SpanAccounting implements SpanProcessor {
     /** The maximum number of sampled spans per name and kind. */
     static final int SAMPLE_PER_NAME = 100;
     /** The maximum number of sampled spans in total. */
@@ -29,7 +29,7 @@ final class SpanLedger implements SpanProcessor {
     private static final int BATCH = 512;
 
     private final boolean sampling;
-    private final @Nullable Outlet exporter;
+    private final @Nullable BlockingExporter exporter;
     private final IntFunction<Resource> resources;
     private final Queue<ThreadState> states = new ConcurrentLinkedQueue<>();
     private final ThreadLocal<ThreadState> local = ThreadLocal.withInitial(this::open);
@@ -45,7 +45,7 @@ final class SpanLedger implements SpanProcessor {
     }
 
     /** Sums over all threads. */
-    record Balance(long created, long ended, long exported, long dropped, long aggregated, List<Red> red) {}
+    record Balance(long created, long ended, long exported, long dropped, long aggregated, List<SpanStatistics> red) {}
 
     /**
      * Creates the processor.
@@ -54,7 +54,7 @@ final class SpanLedger implements SpanProcessor {
      * @param exporter receives the spans; null if there is no receiver
      * @param resources returns the resource of the agent with a given index
      */
-    SpanLedger(TracingMode mode, @Nullable Outlet exporter, IntFunction<Resource> resources) {
+    SpanAccounting(TracingMode mode, @Nullable BlockingExporter exporter, IntFunction<Resource> resources) {
         this.sampling = mode == TracingMode.ALL;
         this.exporter = exporter;
         this.resources = resources;
@@ -106,14 +106,14 @@ final class SpanLedger implements SpanProcessor {
         return exporter == null ? CompletableResultCode.ofSuccess() : exporter.close();
     }
 
-    private void send(ReadableSpan span, ThreadState state, Outlet to) {
+    private void send(ReadableSpan span, ThreadState state, BlockingExporter to) {
         state.batch.add(new AgentSpan(span.toSpanData(), state.agent, resources));
         if (state.batch.size() == BATCH) {
             flush(state, to);
         }
     }
 
-    private static void flush(ThreadState state, Outlet to) {
+    private static void flush(ThreadState state, BlockingExporter to) {
         if (!state.batch.isEmpty()) {
             to.send(state.batch);
             state.batch = new ArrayList<>();
@@ -121,8 +121,9 @@ final class SpanLedger implements SpanProcessor {
     }
 
     private void offerToSample(ReadableSpan span, ThreadState state, SpanSeries series) {
-        if (series.wants(span, SAMPLE_PER_NAME)) {
-            state.aggregated += series.keep(new AgentSpan(span.toSpanData(), state.agent, resources), SAMPLE_PER_NAME);
+        if (series.belongsInSample(span, SAMPLE_PER_NAME)) {
+            state.aggregated +=
+                    series.addToSample(new AgentSpan(span.toSpanData(), state.agent, resources), SAMPLE_PER_NAME);
         } else {
             state.aggregated++;
         }
@@ -146,12 +147,12 @@ final class SpanLedger implements SpanProcessor {
         if (exporter != null) {
             aggregated += export(table, exporter);
         }
-        List<Red> red = table.all().stream()
+        List<SpanStatistics> red = table.all().stream()
                 .map(SpanSeries::red)
-                .sorted(Comparator.comparingLong(Red::count)
+                .sorted(Comparator.comparingLong(SpanStatistics::count)
                         .reversed()
-                        .thenComparing(Red::name)
-                        .thenComparing(Red::kind))
+                        .thenComparing(SpanStatistics::name)
+                        .thenComparing(SpanStatistics::kind))
                 .toList();
         long exported = exporter == null ? 0 : exporter.exported();
         long dropped = exporter == null ? 0 : exporter.dropped();
@@ -159,7 +160,7 @@ final class SpanLedger implements SpanProcessor {
     }
 
     /** Exports the merged sample. Returns how many spans of the per-thread samples it omits. */
-    private static long export(SpanTable table, Outlet to) {
+    private static long export(SpanTable table, BlockingExporter to) {
         List<SpanSeries> all = table.all();
         int perName = Math.min(SAMPLE_PER_NAME, SAMPLE_MAX / Math.max(1, all.size()));
         long out = 0;

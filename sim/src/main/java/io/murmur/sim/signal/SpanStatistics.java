@@ -11,4 +11,5 @@ import io.opentelemetry.api.trace.SpanKind;
  * @param p99Nanos the 99th percentile, likewise
  * @param maxNanos the maximum, likewise
  */
-public record Red(String name, SpanKind kind, long count, long errors, long p50Nanos, long p99Nanos, long maxNanos) {}
+public record SpanStatistics(
+        String name, SpanKind kind, long count, long errors, long p50Nanos, long p99Nanos, long maxNanos) {}

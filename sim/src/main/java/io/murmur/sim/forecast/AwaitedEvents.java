@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Records which agents have emitted an awaited event, and when. The awaited event changes only between intervals. */
-final class Awaited implements EventSink.Factory {
+final class AwaitedEvents implements EventSink.Factory {
     private final List<ShardSink> sinks = new ArrayList<>();
     private Filter filter = (agent, event) -> false;
 
@@ -22,7 +22,6 @@ final class Awaited implements EventSink.Factory {
         private final BitSet agents = new BitSet();
         private long firstNanos = Long.MAX_VALUE;
         private long lastNanos = Long.MIN_VALUE;
-        
 
         @Override
         public void observe(int agent, long nowNanos, Event event) {
@@ -38,7 +37,6 @@ final class Awaited implements EventSink.Factory {
             agents.clear();
             firstNanos = Long.MAX_VALUE;
             lastNanos = Long.MIN_VALUE;
-            
         }
     }
 
@@ -69,6 +67,4 @@ final class Awaited implements EventSink.Factory {
     long lastNanos() {
         return sinks.stream().mapToLong(sink -> sink.lastNanos).max().orElseThrow();
     }
-
-    
 }

@@ -9,7 +9,7 @@ import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.util.Collection;
 
 /** An in-process reader that collects the metrics at the end of a run. */
-final class Collected implements MetricReader {
+final class FinalMetricReader implements MetricReader {
     private CollectionRegistration registration = CollectionRegistration.noop();
 
     @Override

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-class SeenSwarmTest {
+class ObservedSwarmTest {
     private static final String NETWORK = """
             {"members": 12, "zone": "a", "exchanges": 400, "loss": 0.1, "writesPerSecond": 2.0,
              "zones": [{"zone": "a", "members": 6, "roundTrips": 200, "medianMillis": 2.0, "p99Millis": 4.0},
@@ -39,7 +39,7 @@ class SeenSwarmTest {
         agent.start();
         try {
             String url = "http://127.0.0.1:" + agent.getAddress().getPort();
-            SeenSwarm seen = SeenSwarm.ask(url + "/", "");
+            ObservedSwarm seen = ObservedSwarm.fetch(url + "/", "");
             assertEquals("1000000ns", seen.options().get("latency"));
             assertEquals("15000000ns", seen.options().get("zone-latency"));
             assertEquals("0.1", seen.options().get("loss"));

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param policy decides which operations become spans
  * @param window restricts spans to some agents and rounds; null for no restriction
  */
-public record Choice(
+public record SpanSelection(
         TracingMode mode, SpanPolicy policy, @Nullable Window window) {
     /** Creates no spans. */
-    public static Choice counted() {
-        return new Choice(TracingMode.COUNTED, SpanPolicy.off(), null);
+    public static SpanSelection counted() {
+        return new SpanSelection(TracingMode.COUNTED, SpanPolicy.off(), null);
     }
 
     /**
@@ -22,17 +22,17 @@ public record Choice(
      *
      * @param share 0 to 1
      */
-    public static Choice sampled(double share) {
-        return new Choice(TracingMode.SAMPLED, SpanPolicy.share(share), null);
+    public static SpanSelection sampled(double share) {
+        return new SpanSelection(TracingMode.SAMPLED, SpanPolicy.share(share), null);
     }
 
     /** Creates a span for every operation and exports a sample. */
-    public static Choice all() {
-        return new Choice(TracingMode.ALL, SpanPolicy.all(), null);
+    public static SpanSelection all() {
+        return new SpanSelection(TracingMode.ALL, SpanPolicy.all(), null);
     }
 
     /** Creates and exports a span for every operation in a window. */
-    public static Choice of(Window window) {
-        return new Choice(TracingMode.SAMPLED, SpanPolicy.all(), window);
+    public static SpanSelection of(Window window) {
+        return new SpanSelection(TracingMode.SAMPLED, SpanPolicy.all(), window);
     }
 }

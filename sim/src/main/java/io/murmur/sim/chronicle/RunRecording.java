@@ -8,8 +8,8 @@ import java.util.List;
  * @param curves the curves of its first updates
  * @param details shown for only one of the report's runs
  */
-public record RunStory(List<Curve> curves, Details details) {
-    public RunStory {
+public record RunRecording(List<Curve> curves, Details details) {
+    public RunRecording {
         curves = List.copyOf(curves);
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** Human-readable descriptions of faults. */
-final class FaultWords {
-    private FaultWords() {}
+final class FaultDescriptions {
+    private FaultDescriptions() {}
 
     /** Returns the rounds in which a fault was active. */
     static String when(Fault fault) {
@@ -22,26 +22,26 @@ final class FaultWords {
         List<String> regions = incident.fault().regions();
         String where = regions.isEmpty() ? "" : " in " + String.join(", ", regions);
         return switch (incident.fault()) {
-            case Fault.Crash _ -> many(hit, "agent") + where + " crashed";
+            case Fault.Crash _ -> plural(hit, "agent") + where + " crashed";
             case Fault.Restart restart ->
-                many(hit, "agent") + " started again" + (restart.kept() ? " with what they held" : "");
-            case Fault.Join _ -> many(hit, "agent") + " joined";
-            case Fault.Leave _ -> many(hit, "agent") + where + " left";
+                plural(hit, "agent") + " started again" + (restart.kept() ? " with what they held" : "");
+            case Fault.Join _ -> plural(hit, "agent") + " joined";
+            case Fault.Leave _ -> plural(hit, "agent") + where + " left";
             case Fault.Partition cut ->
                 Percent.of(cut.share()) + " of the agents" + where + " (" + hit + ") were "
                         + (cut.oneWay() ? "not heard by" : "cut off from") + " the others";
-            case Fault.CutOff _ -> "a zone of " + many(hit, "agent") + " was cut off";
+            case Fault.CutOff _ -> "a zone of " + plural(hit, "agent") + " was cut off";
             case Fault.Loss loss -> Percent.of(loss.share()) + " of the datagrams" + where + " were lost";
-            case Fault.Hostile _ -> many(hit, "hostile datagram") + " arrived";
-            case Fault.Clock clock -> many(hit, "clock") + where + " went wrong, by up to " + clock.seconds() + " s";
-            case Fault.Sleep _ -> many(hit, "machine") + where + " slept";
-            case Fault.Slow slow -> many(hit, "agent") + where + " worked in one round of " + slow.oneRoundIn();
-            case Fault.FullDisk _ -> many(hit, "disk") + where + " had no room";
-            case Fault.Lie _ -> many(hit, "member") + where + " lied";
+            case Fault.Hostile _ -> plural(hit, "hostile datagram") + " arrived";
+            case Fault.Clock clock -> plural(hit, "clock") + where + " went wrong, by up to " + clock.seconds() + " s";
+            case Fault.Sleep _ -> plural(hit, "machine") + where + " slept";
+            case Fault.Slow slow -> plural(hit, "agent") + where + " worked in one round of " + slow.oneRoundIn();
+            case Fault.FullDisk _ -> plural(hit, "disk") + where + " had no room";
+            case Fault.Lie _ -> plural(hit, "member") + where + " lied";
         };
     }
 
-    static String many(int number, String thing) {
+    static String plural(int number, String thing) {
         return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
     }
 }

@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /** Detects crashes and starts by polling all agents after each round. */
-final class Lives {
+final class LifecycleTracker {
     private final BitSet up = new BitSet();
     private final int[] crashes;
     private final Map<Integer, Long> started = new HashMap<>();
     private boolean polled;
 
-    Lives(int places) {
+    LifecycleTracker(int places) {
         crashes = new int[places];
     }
 
     /** Polls all agents and reports those that crashed since the previous poll. */
-    void look(Swarm swarm, IntConsumer crashed) {
+    void poll(Swarm swarm, IntConsumer crashed) {
         long roundStart = swarm.nowNanos() - swarm.plan().settings().gossip().intervalNanos();
         for (int agent = 0; agent < crashes.length; agent++) {
             boolean runs = swarm.running(agent);
