@@ -1,7 +1,4 @@
 file_format: definition/2
-imports:
-  # What our signals and resources borrow from OpenTelemetry's own registry.
-  attribute_groups: [registry.error, registry.network, registry.service, registry.telemetry]
 attributes:
   - key: murmur.agent.id
     type: string
@@ -13,6 +10,11 @@ attributes:
     stability: development
     brief: The name of the agent, for humans.
     examples: ["edge-eu-7"]
+  - key: murmur.agent.zone
+    type: string
+    stability: development
+    brief: "Where the agent says that it is, `-` where it says nothing."
+    examples: ["eu-west/1a", "-"]
   - key: murmur.swarm.name
     type: string
     stability: development
@@ -26,8 +28,73 @@ attributes:
         - {id: new, value: new, brief: Made and not yet started., stability: development}
         - {id: joining, value: joining, brief: Asking seeds for the swarm., stability: development}
         - {id: ready, value: ready, brief: A member., stability: development}
+        - {id: silent, value: silent, brief: "Silent, since an older agent speaks with its key.", stability: development}
         - {id: leaving, value: leaving, brief: Telling the others that it goes., stability: development}
         - {id: left, value: left, brief: Gone., stability: development}
+  - key: murmur.agent.trouble
+    stability: development
+    brief: What is wrong with a running agent.
+    type:
+      members:
+        - {id: store, value: store, brief: What the agent holds does not reach its disk., stability: development}
+        - {id: clock, value: clock, brief: The agent's clock and the clocks of the other members differ too much., stability: development}
+        - {id: identity, value: identity, brief: Another agent speaks with this agent's key., stability: development}
+        - {id: memory, value: memory, brief: The agent's memory is nearly used up., stability: development}
+        - {id: key, value: key, brief: Datagrams arrive that none of the agent's keys opens., stability: development}
+        - {id: seeds, value: seeds, brief: "No seed of the agent has answered yet, or the agent reaches its seeds from another address than others are told.", stability: development}
+        - {id: telemetry, value: telemetry, brief: "The receiver of the agent's signals does not take them.", stability: development}
+        - {id: api, value: api, brief: "The file of tokens, the certificate or the record of changes of the agent's API has a fault.", stability: development}
+  - key: murmur.service.health
+    stability: development
+    brief: What the last check of a service found.
+    type:
+      members:
+        - {id: healthy, value: healthy, brief: "Lookups find the service.", stability: development}
+        - {id: unhealthy, value: unhealthy, brief: "The check failed, or has not ended yet.", stability: development}
+  - key: murmur.handler.outcome
+    stability: development
+    brief: What became of a handler's command.
+    type:
+      members:
+        - {id: succeeded, value: succeeded, brief: "It ended with code 0.", stability: development}
+        - {id: failed, value: failed, brief: "It did not start, took too long, or ended with another code.", stability: development}
+        - {id: dropped, value: dropped, brief: "It was not run, because too many waited.", stability: development}
+  - key: murmur.dns.outcome
+    stability: development
+    brief: How a question of DNS was answered.
+    type:
+      members:
+        - {id: found, value: found, brief: "With at least one record.", stability: development}
+        - {id: empty, value: empty, brief: "There is no such name, or no such record.", stability: development}
+        - {id: refused, value: refused, brief: "The question is malformed, or not for this server.", stability: development}
+  - key: murmur.pattern.kind
+    stability: development
+    brief: What the agents of a swarm do together.
+    type:
+      members:
+        - {id: lockstep, value: lockstep, brief: "The same agents write at the same moments, again and again.", stability: development}
+        - {id: cascade, value: cascade, brief: Members die one after the other., stability: development}
+        - {id: convergence, value: convergence, brief: Agents that differed came to agree., stability: development}
+        - {id: split, value: split, brief: Agents that agreed hold two opinions now., stability: development}
+        - {id: anomaly, value: anomaly, brief: The numbers of one agent are far from those of the others., stability: development}
+        - {id: herding, value: herding, brief: Most agents moved to one opinion within seconds., stability: development}
+  - key: murmur.pattern.subject
+    type: string
+    stability: development
+    brief: "The name of the agents' keys that a pattern is about."
+    examples: ["load"]
+  - key: murmur.pattern.agents
+    type: int
+    stability: development
+    brief: The number of agents that make a pattern.
+    examples: [12]
+  - key: murmur.twin.state
+    stability: development
+    brief: Whether another agent speaks with the agent's key.
+    type:
+      members:
+        - {id: noticed, value: noticed, brief: One answered., stability: development}
+        - {id: gone, value: gone, brief: It answers no more., stability: development}
   - key: murmur.agent.incarnation
     type: int
     stability: development
@@ -43,6 +110,16 @@ attributes:
     stability: development
     brief: The identifier of the other agent, 64 bits in hexadecimal.
     examples: ["91bc00aa53d1e0f2"]
+  - key: murmur.peer.name
+    type: string
+    stability: development
+    brief: The name of the other agent, for humans.
+    examples: ["edge-eu-8"]
+  - key: murmur.peer.zone
+    type: string
+    stability: development
+    brief: "Where the other agent says that it is, `-` where it says nothing."
+    examples: ["eu-west/1b", "-"]
   - key: murmur.member.state
     stability: development
     brief: What is believed of a member.
@@ -111,6 +188,19 @@ attributes:
     stability: development
     brief: The version of the entry, a stamp of its owner's hybrid logical clock.
     examples: [117922304000000]
+  - key: murmur.entry.delay
+    type: double
+    stability: development
+    brief: "The time from the entry's version to when it was applied, in seconds."
+    examples: [0.0123]
+  - key: murmur.trace.context.outcome
+    stability: development
+    brief: What became of a trace context that came with an entry or with a write.
+    type:
+      members:
+        - {id: followed, value: followed, brief: "Its trace was continued.", stability: development}
+        - {id: not_picked, value: not_picked, brief: "It is not of the share of traces that the agent follows.", stability: development}
+        - {id: limited, value: limited, brief: "The agent had followed as many as it may at that time.", stability: development}
   - key: murmur.state.merge.outcome
     stability: development
     brief: What came of a received entry.
@@ -159,6 +249,7 @@ attributes:
         - {id: member, value: member, brief: What is believed of a member., stability: development}
         - {id: removal, value: removal, brief: A member was forgotten., stability: development}
         - {id: refutation, value: refutation, brief: "Its incarnation, to refute a claim.", stability: development}
+        - {id: identity, value: identity, brief: Whether another agent speaks with its key., stability: development}
         - {id: awareness, value: awareness, brief: How slow it finds itself., stability: development}
         - {id: collection, value: collection, brief: Tombstones were dropped., stability: development}
         - {id: leadership, value: leadership, brief: It leads a group no more., stability: development}
@@ -167,6 +258,31 @@ attributes:
         - {id: merger, value: merger, brief: "A group that it leads, into another.", stability: development}
         - {id: loss, value: loss, brief: A group of the unit that it leads fell silent., stability: development}
         - {id: abandonment, value: abandonment, brief: It gave up a unit that finds no leader., stability: development}
+        - {id: candidacy, value: candidacy, brief: "It asks whether it could lead a group, or stands.", stability: development}
+        - {id: vote, value: vote, brief: It gave its vote., stability: development}
+        - {id: lease, value: lease, brief: It acts as leader of a group., stability: development}
+        - {id: following, value: following, brief: It learnt who leads a group., stability: development}
+        - {id: configuration, value: configuration, brief: The members that count in a group., stability: development}
+        - {id: listing, value: listing, brief: "A group of the unit that it leads came, or has new nodes.", stability: development}
+        - {id: referral, value: referral, brief: It sent a joining agent elsewhere., stability: development}
+        - {id: clock, value: clock, brief: "Its machine's clock, or how that compares with others.", stability: development}
+  - key: murmur.clock.change
+    stability: development
+    brief: What became of an agent's clock.
+    type:
+      members:
+        - {id: slept, value: slept, brief: The machine slept., stability: development}
+        - {id: set, value: set, brief: Somebody set the machine's clock., stability: development}
+        - {id: differs, value: differs, brief: It differs too much from those of the other members., stability: development}
+        - {id: agrees, value: agrees, brief: It is near those of the other members again., stability: development}
+  - key: murmur.multicast.step
+    stability: development
+    brief: What an agent did to bring updates along the tree.
+    type:
+      members:
+        - {id: carried, value: carried, brief: "It took jobs, to carry them on.", stability: development}
+        - {id: announced, value: announced, brief: "It offered entries to some of its group.", stability: development}
+        - {id: abandoned, value: abandoned, brief: "It gave up a job that nobody answered.", stability: development}
   - key: murmur.group.id
     type: string
     stability: development
@@ -245,3 +361,44 @@ attributes:
         - {id: whole, value: whole, brief: "It is known of all.", stability: development}
         - {id: partial, value: partial, brief: "It is known of a part.", stability: development}
         - {id: unanswered, value: unanswered, brief: "Nobody who leads answered.", stability: development}
+  - key: murmur.question.id
+    type: string
+    stability: development
+    brief: "The identifier of the question, the hash of its text, in hexadecimal."
+    examples: ["0d869081279591070cd47dac3062618dbbadc367c409d996f0b86cb59807c452"]
+  - key: murmur.question.state
+    stability: development
+    brief: What an open question waits for.
+    type:
+      members:
+        - {id: answering, value: answering, brief: "Voters answer it.", stability: development}
+        - {id: due, value: due, brief: "The voters agree on its result, since a quorum has chosen the same or its end is past.", stability: development}
+  - key: murmur.question.outcome
+    stability: development
+    brief: How a question ended.
+    type:
+      members:
+        - {id: decided, value: decided, brief: "Voters with a quorum chose the same.", stability: development}
+        - {id: no_quorum, value: no_quorum, brief: "Its end came before any choice had a quorum.", stability: development}
+        - {id: cancelled, value: cancelled, brief: "Its author took it back.", stability: development}
+  - key: murmur.ledger.shard
+    type: int
+    stability: development
+    brief: The number of a shard of the ledger, from 0 to 63.
+    examples: [0]
+  - key: murmur.ledger.index
+    type: int
+    stability: development
+    brief: The place of an entry in the log of a shard.
+    examples: [4711]
+  - key: murmur.ledger.cause
+    stability: development
+    brief: What is wrong with the ledger at an agent.
+    type:
+      members:
+        - {id: not_founded, value: not_founded, brief: "The agent knows no ledger yet.", stability: development}
+        - {id: other_ledger, value: other_ledger, brief: "An agent of the swarm belongs to another ledger.", stability: development}
+        - {id: no_leader, value: no_leader, brief: "A replica knows no leader.", stability: development}
+        - {id: degraded, value: degraded, brief: "A member of a shard does not answer its leader.", stability: development}
+        - {id: storage, value: storage, brief: "A replica cannot write to its disk.", stability: development}
+        - {id: nearly_full, value: nearly_full, brief: "A shard holds nine tenths of what it may, or outgrows the heap.", stability: development}

@@ -12,3 +12,5 @@ entities:
         requirement_level: recommended
       - ref: murmur.swarm.name
         requirement_level: recommended
+      - ref: murmur.agent.zone
+        requirement_level: recommended

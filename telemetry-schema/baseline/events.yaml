@@ -16,6 +16,14 @@ events:
     attributes:
       - ref: murmur.agent.incarnation
         requirement_level: required
+  - name: murmur.agent.twin
+    stability: development
+    requirement_level: recommended
+    brief: "Another agent speaks with the agent's key, or does so no more."
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.twin.state
+        requirement_level: required
   - name: murmur.agent.awareness_change
     stability: development
     requirement_level: recommended
@@ -24,6 +32,19 @@ events:
     attributes:
       - ref: murmur.agent.awareness.score
         requirement_level: required
+  - name: murmur.swarm.pattern
+    stability: development
+    requirement_level: recommended
+    brief: Agents of the swarm were seen to do something together.
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.pattern.kind
+        requirement_level: required
+      - ref: murmur.pattern.agents
+        requirement_level: required
+      - ref: murmur.pattern.subject
+        requirement_level:
+          conditionally_required: If the pattern is about keys.
   - name: murmur.member.state_change
     stability: development
     requirement_level: recommended
@@ -32,6 +53,8 @@ events:
     attributes:
       - ref: murmur.peer.id
         requirement_level: required
+      - ref: murmur.peer.name
+        requirement_level: recommended
       - ref: murmur.member.state
         requirement_level: required
       - ref: murmur.member.previous_state
@@ -45,6 +68,8 @@ events:
     attributes:
       - ref: murmur.peer.id
         requirement_level: required
+      - ref: murmur.peer.name
+        requirement_level: recommended
   - name: murmur.leader.election
     stability: development
     requirement_level: recommended

@@ -79,7 +79,7 @@ spans:
     kind: consumer
     stability: development
     requirement_level: recommended
-    brief: "A received entry was judged, and merged if it was news; a child of the span that created it."
+    brief: "A received entry was judged, and merged if it was news; a child of the span that created it, and linked to it."
     name: {note: "process"}
     entity_associations: [murmur.agent]
     attributes:
@@ -94,16 +94,25 @@ spans:
       - ref: murmur.gossip.hop.count
         requirement_level:
           conditionally_required: If the entry was applied.
+      - ref: murmur.entry.delay
+        requirement_level:
+          conditionally_required: If the entry was applied.
   - type: murmur.receive.consumer
     kind: consumer
     stability: development
     requirement_level: recommended
-    brief: A datagram arrived that is not of this protocol.
+    brief: "A datagram arrived that is not of this protocol, or a message of the hierarchy that was refused."
     name: {note: "receive"}
     entity_associations: [murmur.agent]
     attributes:
       - ref: error.type
         requirement_level: required
+      - ref: murmur.message.family
+        requirement_level:
+          conditionally_required: If a message was refused.
+      - ref: murmur.peer.id
+        requirement_level:
+          conditionally_required: If a message was refused.
   - type: murmur.throttle.internal
     kind: internal
     stability: development
@@ -155,6 +164,8 @@ spans:
       - ref: murmur.peer.id
         requirement_level:
           conditionally_required: If the change is about another agent.
+      - ref: murmur.peer.name
+        requirement_level: recommended
       - ref: murmur.agent.state
         requirement_level:
           conditionally_required: If the change is of the lifecycle.
@@ -167,9 +178,15 @@ spans:
       - ref: murmur.agent.incarnation
         requirement_level:
           conditionally_required: If the change is a refutation.
+      - ref: murmur.twin.state
+        requirement_level:
+          conditionally_required: If the change is of the identity.
       - ref: murmur.agent.awareness.score
         requirement_level:
           conditionally_required: If the change is of awareness.
+      - ref: murmur.clock.change
+        requirement_level:
+          conditionally_required: If the change is of the clock.
       - ref: murmur.state.tombstone.count
         requirement_level:
           conditionally_required: If the change is a collection.
@@ -204,4 +221,87 @@ spans:
       - ref: murmur.group.level
         requirement_level: required
       - ref: murmur.election.term
+        requirement_level: required
+  - type: murmur.multicast.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "Updates on their way along the tree, as one agent carried, announced or abandoned them."
+    name: {note: "multicast {murmur.multicast.step}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.multicast.step
+        requirement_level: required
+      - ref: murmur.gossip.entry.count
+        requirement_level: required
+      - ref: murmur.gossip.contact.count
+        requirement_level:
+          conditionally_required: If they were announced.
+      - ref: murmur.peer.id
+        requirement_level:
+          conditionally_required: If they were carried or abandoned.
+      - ref: murmur.group.level
+        requirement_level:
+          conditionally_required: If they were carried.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If they were abandoned.
+  - type: murmur.count.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: The agent asked how many there are.
+    name: {note: "count"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.count.outcome
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If nobody answered.
+  - type: murmur.vote.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: The agent answered a question; a child of the span in which it learnt of the question.
+    name: {note: "vote"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.question.id
+        requirement_level: required
+  - type: murmur.decision.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A question was open, from when the agent learnt of it to when it learnt of its result; a child of the span in which it learnt of the question."
+    name: {note: "decision"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.question.id
+        requirement_level: required
+      - ref: murmur.question.outcome
+        requirement_level: required
+  - type: murmur.ledger.replicate.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "The leader of a shard brought a request to a quorum; a child of the request's span."
+    name: {note: "replicate"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.index
+        requirement_level: required
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - type: murmur.ledger.apply.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A replica of a shard applied a request; a child of the request's span."
+    name: {note: "apply"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.index
+        requirement_level: required
+      - ref: murmur.ledger.shard
         requirement_level: required

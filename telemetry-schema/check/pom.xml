@@ -13,7 +13,7 @@
 
   <artifactId>murmur-schema-check</artifactId>
   <name>Murmur :: schema check</name>
-  <description>Compares what was emitted with what is declared.</description>
+  <description>Checks emitted signals against their declarations.</description>
 
   <dependencies>
     <dependency>

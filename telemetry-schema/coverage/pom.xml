@@ -13,12 +13,12 @@
 
   <artifactId>murmur-schema-coverage</artifactId>
   <name>Murmur :: schema coverage</name>
-  <description>Asks at the end of a build whether its tests exercised the whole registry.</description>
+  <description>Verifies that the tests of a build exercised the entire registry.</description>
 
   <properties>
     <build.began>${maven.build.timestamp}</build.began>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
-    <!-- Fail, rather than say so, where a module told nothing. -->
+    <!-- If true, fail instead of skipping when a module recorded no coverage. -->
     <coverage.required>false</coverage.required>
   </properties>
 
@@ -33,7 +33,7 @@
       <artifactId>murmur-schema-check</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Whose tests must have run before: nothing of these is used. -->
+    <!-- These dependencies only order the build: their tests must run first. -->
     <dependency>
       <groupId>io.murmur</groupId>
       <artifactId>murmur-telemetry</artifactId>

@@ -13,7 +13,7 @@
 
   <artifactId>murmur-schema-model</artifactId>
   <name>Murmur :: schema model</name>
-  <description>What a resolved registry of signals consists of.</description>
+  <description>The model of a resolved registry of signals.</description>
 
   <dependencies>
     <dependency>

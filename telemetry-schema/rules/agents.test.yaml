@@ -1,5 +1,5 @@
-# Agents that are in a trouble of their own: `promtool test rules agents.test.yaml`. Every check has all that fires, so it
-# also says what stays quiet: another agent, ben, is well all the time.
+# Health problems of a single agent: `promtool test rules agents.test.yaml`. Each check lists all firing alerts, so it also
+# verifies that the healthy agent, ben, triggers none.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 tests:
@@ -23,10 +23,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: murmur, instance: a, murmur_swarm_name: prod, murmur_agent_zone: us, murmur_agent_name: ada}
             exp_annotations:
-              summary: "Agent ada (zone us, swarm prod) cannot save what it holds."
-              description: "`./murmur health` at this agent says why. Mostly its disk is full (`df -h`): make room, and it saves by itself."
+              summary: "Agent ada (zone us, swarm prod) cannot persist its state."
+              description: "`./murmur health` on this agent shows the cause, usually a full disk (`df -h`). Free some space; the agent retries automatically."
 
-  - name: an agent without room, as after a flood of writes
+  - name: an agent whose state is full, as after a flood of writes
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x40"}
@@ -41,7 +41,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurStateFull", alertstate="firing", severity="critical", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m15s, exp_samples: []}
 
-  - name: an API whose certificate ends soon
+  - name: an API certificate that expires soon
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x40"}
@@ -56,7 +56,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurApiFilesFail", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m15s, exp_samples: []}
 
-  - name: somebody speaks with another key
+  - name: a sender with another key
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x40"}
@@ -71,7 +71,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurKeyDiffers", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m15s, exp_samples: []}
 
-  - name: an agent that no seed answers, and so counts fewer members than others
+  - name: an agent that reaches no seed, and so counts fewer members than others
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "1x70 3x20"}
@@ -87,7 +87,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurSeedsSilent", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 17m30s, exp_samples: []}
 
-  - name: two agents with one key, of which one does not gossip on purpose
+  - name: two agents with one identity, one of which stops gossiping on purpose
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x40"}
@@ -125,10 +125,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: murmur, instance: a, murmur_swarm_name: prod, murmur_agent_zone: us, murmur_agent_name: ada}
             exp_annotations:
-              summary: "The clock of agent ada (zone us, swarm prod) is -2m 0s ahead of those of the others, or behind if negative."
-              description: "Set the clock of its machine, and have a time server keep it right: `timedatectl set-ntp true`."
+              summary: "The clock of agent ada (zone us, swarm prod) is off by -2m 0s from those of other members (positive is ahead)."
+              description: "Correct the system clock, and enable time synchronisation: `timedatectl set-ntp true`."
 
-  - name: a full heap, which a full survivor space is not
+  - name: a full heap fires, a full survivor space does not
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x40"}
@@ -147,7 +147,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurHeapFull", alertstate="firing", severity="critical", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m15s, exp_samples: []}
 
-  - name: a full heap whose pools are not told
+  - name: a full heap whose pools are not reported
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "1x40"}
@@ -161,7 +161,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurHeapFull", alertstate="firing", severity="critical", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m15s, exp_samples: []}
 
-  - name: an agent whose loop stands, beside one that is alone
+  - name: an agent with a stalled event loop, and a lone agent
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x40"}
@@ -195,7 +195,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurAgentSlow", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 9m, exp_samples: []}
 
-  - name: updates that take long, in one swarm of two
+  - name: slow propagation in one of two swarms
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x100"}
@@ -214,7 +214,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurPropagationSlow", alertstate="firing", severity="warning", job="murmur", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 21m40s, exp_samples: []}
 
-  - name: digests without an answer, and an agent that sent none
+  - name: unanswered digests, and an agent that sent none
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x100"}
@@ -231,7 +231,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurExchangesUnanswered", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 21m, exp_samples: []}
 
-  - name: more to send than the bound allows
+  - name: an agent at its rate limit
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x100"}
@@ -307,7 +307,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurTelemetryDropped", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 21m, exp_samples: []}
 
-  - name: a receiver that takes metrics and no spans
+  - name: a receiver that accepts metrics but no spans
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "1x100"}

@@ -1,9 +1,9 @@
-# Voters that contradict themselves or do not agree, and passports that end: `promtool test rules decisions.test.yaml`. Every
-# check has all that fires, so it also says what stays quiet.
+# Equivocation, lost quorums and expiring passports: `promtool test rules decisions.test.yaml`. Each check lists all firing
+# alerts, so it also verifies that no other fires.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 tests:
-  - name: a voter that signs two answers, as two others notice
+  - name: two agents detect that a voter signed conflicting ballots
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "4x60"}
@@ -27,10 +27,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: murmur, murmur_swarm_name: prod}
             exp_annotations:
-              summary: "A voter of swarm prod signed two things that exclude each other. It loses its vote for a week."
-              description: "`./murmur voters` names it. Either its data directory was copied, so stop the copy, or somebody has its key or changed its program."
+              summary: "A voter in swarm prod signed two conflicting messages. It loses its vote for a week."
+              description: "`./murmur voters` identifies it. If its data directory was copied, stop the copy. Otherwise its key was stolen or its software was modified."
 
-  - name: two of four voters are gone while two questions end, and one comes back
+  - name: two of four voters are down while two questions are due, and one returns
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x60"}
@@ -57,8 +57,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: murmur, murmur_swarm_name: prod}
             exp_annotations:
-              summary: "2 questions of swarm prod wait for their results: the voters do not agree."
-              description: "Voters with more than two thirds of the weight must run and hear each other. `./murmur members` shows the dead: start them again."
+              summary: "2 questions in swarm prod are overdue: the voters cannot agree on their results."
+              description: "Voters with more than two thirds of the weight must be running and able to reach each other. `./murmur members` shows the dead ones: restart them."
 
   - name: voters without a quorum
     interval: 15s
@@ -79,10 +79,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: murmur, murmur_swarm_name: prod}
             exp_annotations:
-              summary: "2 agents of swarm prod report that the voters cannot decide."
+              summary: "2 agents in swarm prod report that the voters cannot decide."
               description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
 
-  - name: results that take a moment, and a voter that has not heard of one, are no trouble
+  - name: briefly due results and a lagging voter fire no alert
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "4x60"}
@@ -100,7 +100,7 @@ tests:
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 15m, exp_samples: []}
 
-  - name: a passport that ends within a week until it is renewed, and one that is not valid
+  - name: a passport that expires within a week until it is renewed, and an invalid one
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "2x60"}
@@ -124,5 +124,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: murmur, instance: b, murmur_swarm_name: prod, murmur_agent_zone: eu, murmur_agent_name: ben}
             exp_annotations:
-              summary: "The passport of agent ben (zone eu, swarm prod) holds for 0s more."
-              description: "Have the authority make a new one, `murmur ca issue NAME.request`, and put it in the place of the old one (`security.passport`). With 0s the agent has none that is valid, and `./murmur health` says why."
+              summary: "The passport of agent ben (zone eu, swarm prod) expires in 0s."
+              description: "Issue a new one with `murmur ca issue NAME.request`, and replace the file at `security.passport`. 0s means that the agent has no valid passport; `./murmur health` shows why."

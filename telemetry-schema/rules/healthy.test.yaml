@@ -1,4 +1,4 @@
-# What happens in healthy swarms has no alert fire: `promtool test rules healthy.test.yaml`. Each test lasts half an hour.
+# Normal operation fires no alert: `promtool test rules healthy.test.yaml`. Each test covers half an hour.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 tests:
@@ -68,7 +68,7 @@ tests:
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 30m, exp_samples: []}
 
-  - name: an agent is started again within a minute, and another one is replaced
+  - name: an agent restarts within a minute, and another is replaced
     interval: 15s
     input_series:
       - {series: 'target_info{job="murmur", instance="a", murmur_agent_id="a"}', values: "1x120"}

@@ -1,4 +1,4 @@
-# The troubles of the ledger: `promtool test rules ledger.test.yaml`. Every check has all that fires.
+# Health problems of the ledger: `promtool test rules ledger.test.yaml`. Each check lists all firing alerts.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 tests:

@@ -1,10 +1,10 @@
-# Members that are dead, parted or without a leader: `promtool test rules members.test.yaml`. Every check has all that fires,
-# so it also says what stays quiet. Samples are 15 s apart, as scrapes are, and what a killed agent told last stays at the
-# Collector for up to a minute.
+# Dead, partitioned and leaderless members: `promtool test rules members.test.yaml`. Each check lists all firing alerts, so it
+# also verifies that no other fires. Samples are 15 s apart, like scrapes, and the Collector retains a killed agent's series for
+# up to a minute.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 tests:
-  - name: a killed agent is named within two minutes, until it runs again
+  - name: a killed agent is reported within two minutes, until it restarts
     interval: 15s
     input_series:
       - {series: 'target_info{job="murmur", instance="a", murmur_agent_id="a"}', values: "1x60"}
@@ -12,7 +12,7 @@ tests:
       - {series: 'murmur_network_datagrams_total{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", network_io_direction="transmit"}', values: "0+30x60"}
       - {series: 'murmur_gossip_rounds_total{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', values: "0+9x60"}
       - {series: 'murmur_member_dead{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_peer_id="e", murmur_peer_name="eve", murmur_peer_zone="eu"}', values: "_x9 1x30 stale"}
-      # The Collector tells of its spans for five minutes more.
+      # The Collector exports its span metrics for five more minutes.
       - {series: 'target_info{job="murmur", instance="e", murmur_agent_id="e"}', values: "1x60"}
       - {series: 'murmur_membership_size{job="murmur", instance="e", murmur_swarm_name="prod", murmur_agent_zone="eu", murmur_agent_name="eve", murmur_member_state="alive"}', values: "2x11 stale _x27 2x20"}
       - {series: 'murmur_network_datagrams_total{job="murmur", instance="e", murmur_swarm_name="prod", murmur_agent_zone="eu", murmur_agent_name="eve", network_io_direction="transmit"}', values: "0+30x7 240x3 stale _x27 0+30x20"}
@@ -34,10 +34,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: murmur, murmur_swarm_name: prod, murmur_peer_zone: eu, murmur_peer_name: eve, murmur_peer_id: e}
             exp_annotations:
-              summary: "Member eve (zone eu, swarm prod) is dead: it answers nobody and tells nothing."
-              description: "Start its agent again, with its data directory or in its place. If it will not come back, take it out of service: `./murmur forget eve`."
+              summary: "Member eve (zone eu, swarm prod) is dead: it does not respond to probes and exports no metrics."
+              description: "Restart its agent with its data directory, or start a replacement. If it will not return, remove it: `./murmur forget eve`."
 
-  - name: agents of both sides of a partition are named, and none counts as dead
+  - name: agents on both sides of a partition are reported, and none counts as dead
     interval: 15s
     input_series:
       - {series: 'target_info{job="murmur", instance="a", murmur_agent_id="a"}', values: "1x60"}
@@ -71,7 +71,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurMembersParted", alertstate="firing", severity="critical", job="murmur", instance="d", murmur_swarm_name="prod", murmur_agent_zone="eu", murmur_agent_name="dan"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m45s, exp_samples: []}
 
-  - name: one that is cut off alone is named as well, and that it hears nobody
+  - name: a single isolated agent is reported as partitioned
     interval: 15s
     input_series:
       - {series: 'target_info{job="murmur", instance="a", murmur_agent_id="a"}', values: "1x60"}
@@ -97,7 +97,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurMembersParted", alertstate="firing", severity="critical", job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ben"}', value: 1}
           - {labels: 'ALERTS{alertname="MurmurMembersParted", alertstate="firing", severity="critical", job="murmur", instance="e", murmur_swarm_name="prod", murmur_agent_zone="eu", murmur_agent_name="eve"}', value: 1}
 
-  - name: a group whose leader is gone for good has none, and another group has
+  - name: one of two groups loses its leader permanently
     interval: 15s
     input_series:
       - {series: 'target_info{job="murmur", instance="a", murmur_agent_id="a"}', values: "1x60"}
@@ -130,9 +130,9 @@ tests:
           - exp_labels: {severity: critical, job: murmur, murmur_swarm_name: prod, murmur_group_id: 7c}
             exp_annotations:
               summary: "Group 7c of swarm prod has no leader."
-              description: "Most of its members must hear each other. `./murmur members` at one of them shows the dead: start them again, or take them out of service with `./murmur forget NAME`."
+              description: "A majority of its members must be able to reach each other. `./murmur members` on one of them shows the dead members: restart them, or remove them with `./murmur forget NAME`."
 
-  - name: leaders that step down again and again
+  - name: leaders that keep stepping down
     interval: 15s
     input_series:
       - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive", murmur_group_id="7c"}', values: "3x80"}
@@ -146,7 +146,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurLeadersChange", alertstate="firing", severity="warning", job="murmur", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 15m, exp_samples: []}
 
-  - name: an agent that does not hear of one that others hear of
+  - name: an agent that is missing a member that others see
     interval: 15s
     input_series:
       - {series: 'target_info{job="murmur", instance="a", murmur_agent_id="a"}', values: "1x90"}

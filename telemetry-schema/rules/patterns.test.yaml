@@ -1,4 +1,4 @@
-# What agents do together: `promtool test rules patterns.test.yaml`.
+# Patterns of collective behaviour: `promtool test rules patterns.test.yaml`.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 

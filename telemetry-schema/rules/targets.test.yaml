@@ -1,8 +1,8 @@
-# What Prometheus itself cannot reach: `promtool test rules targets.test.yaml`. Every check has all that fires.
+# Targets that Prometheus cannot scrape: `promtool test rules targets.test.yaml`. Each check lists all firing alerts.
 rule_files: [murmur.rules.yaml]
 evaluation_interval: 15s
 tests:
-  - name: the Collector is away, which Prometheus sees at both of its ports
+  - name: the Collector is down on both of its ports
     interval: 15s
     input_series:
       - {series: 'up{job="swarm", instance="127.0.0.1:8889"}', values: "1x8 0x15 1x20"}
@@ -18,7 +18,7 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurTargetAway", alertstate="firing", severity="critical", job="collector", instance="127.0.0.1:8888"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m15s, exp_samples: []}
 
-  - name: an agent that serves its own metrics is away
+  - name: an agent that serves its own metrics is down
     interval: 15s
     input_series:
       - {series: 'up{job="murmur", instance="127.0.0.1:9464"}', values: "1x8 0x15 1x20"}
@@ -37,8 +37,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: murmur, instance: '127.0.0.1:9464'}
             exp_annotations:
-              summary: "Prometheus gets nothing from 127.0.0.1:9464 (job murmur): no other alert can tell of the agents behind it."
-              description: "If it is the Collector, start it again: `otelcol --config=collector.yaml`. If it is an agent that serves its own metrics, look whether it runs."
+              summary: "Prometheus cannot scrape 127.0.0.1:9464 (job murmur), so no other alert can fire for the agents behind it."
+              description: "If it is the Collector, restart it: `otelcol --config=collector.yaml`. If it is an agent that serves its own metrics, check that it is running."
 
   - name: Prometheus reaches the Collector, and no agent does
     interval: 15s

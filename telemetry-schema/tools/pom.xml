@@ -57,7 +57,7 @@
       <artifactId>picocli</artifactId>
     </dependency>
 
-    <!-- What `live-check` receives with, and `emit` sends with. -->
+    <!-- OTLP for `live-check` and `emit`. -->
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
@@ -105,7 +105,7 @@
 
   <build>
     <plugins>
-      <!-- What `murmur schema` runs with. -->
+      <!-- The runtime class path of `murmur schema`. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -1,45 +1,45 @@
-# How the template beside this file makes the dashboards. Read by OpenTelemetry's Weaver and by the build's own renderer, so it
-# keeps to what both understand.
+# Generates the dashboards. Both OpenTelemetry's Weaver and `murmur schema docs` read this file, so it uses only features that
+# both support.
 #
-# An expression is PromQL with the registry's own names of metrics and attributes, which have dots: what Prometheus calls them
-# comes from the registry, and what it does not have is an error. The words below stand for what many expressions share.
+# Expressions are PromQL with the registry's dotted metric and attribute names, which are translated to Prometheus names. An
+# unknown name is an error. The `words` below are macros for shared subexpressions.
 #
-# A panel has `queries`, or it is about the `times` of a histogram, or about each agent: then `each` is what it draws of one, and
-# `rank` puts those first that are worth a name. Up to 20 agents are drawn by name. Of more, the first five are, and the median and
-# the tenths of all.
+# A panel has `queries`, or shows the quantiles of a histogram (`times`), or shows one line per agent: `each` is the line, and
+# `rank` orders agents by interest. Up to 20 agents are drawn by name. With more, the panel shows the top five, and the 10th,
+# 50th and 90th percentiles of all.
 #
-# There is no zero where nothing is known: `NONE` is 0 only while agents tell.
+# Missing data never appears as zero: `NONE` is 0 only while agents export metrics.
 whitespace_control:
   trim_blocks: true
   lstrip_blocks: true
   keep_trailing_newline: true
 params:
-  # Longer ones come first, since they have shorter ones in them.
+  # A macro comes before the macros that it uses.
   words:
-    # Whether there are more agents than can be told apart in a panel, 1 or 0.
+    # 1 if there are too many agents to draw by name, otherwise 0.
     - {word: MANY, means: '(count(last_over_time(ALIVE SHOWN)) > bool 20 or vector(0))'}
-    # The fewest members that each agent saw alive.
+    # The lowest number of live members that each agent saw.
     - {word: LEAST, means: 'min_over_time(ALIVE SHOWN)'}
     - {word: ALIVE, means: 'murmur.membership.size{AGENTS, murmur.member.state="alive", murmur.group.id=~"$group"}'}
-    # Members that others name dead, now and a minute ago; and those that tell of themselves, now and a minute ago.
+    # Members reported dead, and agents that export metrics; each now and a minute ago.
     - {word: DEAD, means: 'max by (murmur.peer.id, murmur.peer.name, murmur.peer.zone) (murmur.member.dead{murmur.swarm.name=~"$swarm", murmur.peer.zone=~"$zone", murmur.peer.name=~"$name"})'}
     - {word: BEFORE, means: 'murmur.member.dead offset 1m'}
-    - {word: TOLD, means: 'label_replace(target_info and on (job, instance) murmur.membership.size offset 1m, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")'}
-    - {word: TELLING, means: 'label_replace(target_info and on (job, instance) murmur.membership.size, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")'}
+    - {word: REPORTED, means: 'label_replace(target_info and on (job, instance) murmur.membership.size offset 1m, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")'}
+    - {word: REPORTING, means: 'label_replace(target_info and on (job, instance) murmur.membership.size, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")'}
     - {word: NONE, means: '0 * count(murmur.membership.size{murmur.swarm.name=~"$swarm", murmur.member.state="alive"})'}
-    # 1 while no agent tells, so that nobody takes silence for calm.
+    # 1 while no agent exports metrics, so that an outage does not look healthy.
     - {word: SILENCE, means: 'absent(murmur.membership.size{murmur.swarm.name=~"$swarm"})'}
     - {word: TARGETS, means: 'up{job=~"swarm|collector|murmur.*"}'}
-    # Where what lives ends up in a heap, or all of it where its pools are not told.
+    # The pool for long-lived objects, or the entire heap if pools are not reported.
     - {word: OLD, means: 'jvm.memory.type="heap", jvm.memory.pool.name=~".*(Old|Tenured).*|ZHeap|Shenandoah|"'}
-    # Only agents of the groups that were chosen: now, or at any time that is shown.
+    # Restricts to agents in the selected groups: now, or at any time in the displayed range.
     - {word: OF_GROUP, means: 'and on (job, instance) murmur.membership.size{murmur.member.state="alive", murmur.group.id=~"$group"}'}
     - {word: EVER_OF, means: 'and on (job, instance) last_over_time(murmur.membership.size{murmur.member.state="alive", murmur.group.id=~"$group"}SHOWN)'}
     - {word: AGENTS, means: 'murmur.swarm.name=~"$swarm", murmur.agent.zone=~"$zone", murmur.agent.name=~"$name"'}
     - {word: NOW, means: '[$__rate_interval]'}
     - {word: SHOWN, means: '[$__range] @ end()'}
 
-  # Each has the choices that the ones before it leave.
+  # Each variable's options are filtered by the variables before it.
   variables:
     - {name: swarm, label: Swarm, query: 'label_values(murmur.membership.size, murmur.swarm.name)'}
     - {name: zone, label: Zone, query: 'label_values(murmur.membership.size{murmur.swarm.name=~"$swarm"}, murmur.agent.zone)'}
@@ -50,7 +50,7 @@ params:
     - uid: murmur-overview
       file: overview
       title: Murmur / Overview
-      description: Whether a swarm is well. If not, which agents are in trouble, where, and since when.
+      description: Whether a swarm is healthy and, if not, which agents have problems, where, and since when.
       rows:
         - title: Now
           height: 3
@@ -59,37 +59,37 @@ params:
               kind: stat
               width: 3
               colour: blue
-              nothing: none tells
-              description: Agents that tell of themselves.
+              nothing: no metrics
+              description: Agents that export metrics.
               queries: [{expr: 'count(ALIVE)', legend: agents}]
             - title: Dead
               kind: stat
               width: 3
               red: 1
               nothing: unknown
-              description: "Members that others count as dead and that tell nothing. At most ten of a group are named, and counted here."
-              queries: [{expr: 'count(DEAD unless on (murmur.peer.id) TELLING) or NONE', legend: dead}]
-            - title: Parted
+              description: "Members that others consider dead and that export no metrics. At most ten per group are counted."
+              queries: [{expr: 'count(DEAD unless on (murmur.peer.id) REPORTING) or NONE', legend: dead}]
+            - title: Partitioned
               kind: stat
               width: 3
               red: 1
               nothing: unknown
-              description: "Agents that run and tell, and that others have counted as dead for a minute."
-              queries: [{expr: 'count(DEAD and on (murmur.peer.id) TELLING and on (murmur.peer.id) TOLD and on (murmur.peer.id) BEFORE) or NONE', legend: parted}]
-            - title: Without leader
+              description: "Agents that export metrics, but that others have considered dead for a minute."
+              queries: [{expr: 'count(DEAD and on (murmur.peer.id) REPORTING and on (murmur.peer.id) REPORTED and on (murmur.peer.id) BEFORE) or NONE', legend: partitioned}]
+            - title: Leaderless
               kind: stat
               width: 3
               red: 1
               states: [{value: -1, text: flat, colour: gray}]
               nothing: unknown
-              description: Groups that have no leader. A flat swarm has neither.
+              description: Groups without a leader. A flat swarm has no groups or leaders.
               queries: [{expr: 'count(max by (murmur.swarm.name, murmur.group.id) (murmur.group.leaders{AGENTS, murmur.group.id=~"$group"}) == 0) or 0 * count(murmur.group.leaders{AGENTS}) or NONE - 1', legend: groups}]
-            - title: Out of reach
+            - title: Targets down
               kind: stat
               width: 3
               red: 1
               nothing: unknown
-              description: "What Prometheus is to read and cannot: the Collector, or agents that serve their own metrics. All behind it is unknown."
+              description: "Targets that Prometheus cannot scrape: the Collector, or agents that serve their own metrics. The state of the agents behind them is unknown."
               queries: [{expr: 'count(TARGETS == 0) or 0 * count(TARGETS)', legend: targets}]
             - title: Entries
               kind: stat
@@ -104,57 +104,57 @@ params:
               unit: ops
               nothing: unknown
               queries: [{expr: 'sum(rate(murmur.state.writes{AGENTS}NOW) OF_GROUP)', legend: writes}]
-            - title: Updates, p99
+            - title: Propagation p99
               kind: stat
               width: 3
               colour: blue
               unit: s
               states: [{value: -1, text: none, colour: gray}]
               nothing: unknown
-              description: "Time from writing an entry to its application at an agent: 99 of 100 took less."
+              description: "99th percentile of the time from writing an entry until an agent applies it."
               queries: [{expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.gossip.propagation.delay_bucket{AGENTS}NOW) OF_GROUP)) >= 0 or NONE - 1', legend: p99}]
-        - title: What is wrong, and since when
+        - title: Problems
           panels:
             - title: Alerts
               kind: state-timeline
               width: 12
-              states: [{value: 1, text: fires, colour: red}]
-              nothing: No alert fires
-              description: "What each means, and what to do, is in docs/operate/alerts.md."
+              states: [{value: 1, text: firing, colour: red}]
+              nothing: No alerts firing
+              description: "docs/operate/alerts.md explains each alert and what to do."
               queries:
-                # Those about a target name no agent, but where Prometheus asked.
+                # Target alerts have no agent name, so show the scraped address.
                 - expr: 'topk(20, max by (alertname, murmur_agent_name, murmur_peer_name, murmur_group_id, target) (label_replace(label_join(ALERTS{alertname=~"Murmur.*", alertstate="firing", murmur_swarm_name=~"$swarm|", murmur_agent_zone=~"$zone|", murmur_peer_zone=~"$zone|"}, "target", " ", "alertname", "instance"), "target", "$1", "target", "(?:MurmurTargetAway (.+)|.*)")))'
                   legend: "{{alertname}} {{murmur_agent_name}}{{murmur_peer_name}}{{murmur_group_id}}{{target}}"
-            - title: Dead or parted
+            - title: Dead or partitioned
               kind: state-timeline
               width: 6
-              states: [{value: 1, text: dead, colour: red}, {value: 2, text: parted, colour: orange}, {value: 3, text: unclear, colour: yellow}, {value: 4, text: unknown, colour: gray}]
-              nothing: Nobody
-              description: "Dead members tell nothing. Parted ones do, and others count them as dead. Which it is takes a minute to see."
+              states: [{value: 1, text: dead, colour: red}, {value: 2, text: partitioned, colour: orange}, {value: 3, text: unclear, colour: yellow}, {value: 4, text: unknown, colour: gray}]
+              nothing: None
+              description: "Dead members export no metrics. Partitioned ones do, but others consider them dead. It takes a minute to distinguish the two."
               queries:
-                - expr: 'max by (murmur.peer.name, murmur.peer.zone) ((DEAD unless on (murmur.peer.id) TELLING) or 2 * (DEAD and on (murmur.peer.id) BEFORE and on (murmur.peer.id) TOLD) or 3 * DEAD)'
+                - expr: 'max by (murmur.peer.name, murmur.peer.zone) ((DEAD unless on (murmur.peer.id) REPORTING) or 2 * (DEAD and on (murmur.peer.id) BEFORE and on (murmur.peer.id) REPORTED) or 3 * DEAD)'
                   legend: "{{murmur_peer_name}} ({{murmur_peer_zone}})"
                 - {expr: '4 * SILENCE', legend: all agents}
-            - title: Agents in trouble
+            - title: Unhealthy agents
               kind: state-timeline
               width: 6
-              states: [{value: 1, text: in trouble, colour: orange}, {value: 4, text: unknown, colour: gray}]
+              states: [{value: 1, text: unhealthy, colour: orange}, {value: 4, text: unknown, colour: gray}]
               nothing: None
               queries:
                 - expr: 'topk(20, max by (murmur.agent.name, murmur.agent.trouble) (murmur.agent.troubles{AGENTS} OF_GROUP) > 0)'
                   legend: "{{murmur_agent_name}}: {{murmur_agent_trouble}}"
                 - {expr: '4 * SILENCE', legend: all agents}
-        - title: Agreement
+        - title: Convergence
           panels:
-            - title: Members alive, as each agent sees it
-              description: "The lines of a group lie on each other. A lasting gap is a partition, or an agent that does not hear some."
+            - title: Live members seen by each agent
+              description: "The lines of a group should overlap. A persistent gap indicates a partition, or an agent that cannot reach some members."
               kind: timeseries
               width: 12
               each: 'ALIVE'
-              # Groups have different sizes: those come first that see less than their own.
+              # Groups differ in size, so rank agents by how far they fall below their group's median.
               rank: '(quantile by (murmur.swarm.name, murmur.group.id) (0.5, LEAST) - on (murmur.swarm.name, murmur.group.id) group_right LEAST)'
-            - title: Entries that each agent holds
-              description: "The lines of all agents lie on each other. A lasting gap is an agent that lacks updates. `./murmur count` says how many hold the very same."
+            - title: Entries per agent
+              description: "The lines should overlap. A persistent gap indicates an agent that is missing updates. `./murmur count` shows how many agents have identical state."
               kind: timeseries
               width: 12
               each: 'murmur.state.size{AGENTS}'
@@ -163,70 +163,70 @@ params:
           panels:
             - {title: Datagrams, kind: timeseries, width: 8, unit: pps, queries: [{expr: 'sum by (network.io.direction) (rate(murmur.network.datagrams{AGENTS}NOW) OF_GROUP)', legend: "{{network_io_direction}}"}]}
             - {title: Bytes, kind: timeseries, width: 8, unit: Bps, queries: [{expr: 'sum by (network.io.direction) (rate(murmur.network.io{AGENTS}NOW) OF_GROUP)', legend: "{{network_io_direction}}"}]}
-            - title: What went wrong
+            - title: Errors
               kind: timeseries
               width: 8
               unit: ops
-              description: "Datagrams that wait since the agent may not send more, or are not of this protocol; entries that found no room, or were forged; digests without an answer."
+              description: "Throttled or invalid datagrams, entries rejected because the state is full or they are forged, and unanswered digests."
               queries:
                 - {expr: 'sum(rate(murmur.network.throttles{AGENTS}NOW) OF_GROUP)', legend: throttled}
-                - {expr: 'sum(rate(murmur.wire.refusals{AGENTS}NOW) OF_GROUP)', legend: not of this protocol}
-                - {expr: 'sum(rate(murmur.state.merges{AGENTS, murmur.state.merge.outcome="full"}NOW) OF_GROUP)', legend: entries without room}
+                - {expr: 'sum(rate(murmur.wire.refusals{AGENTS}NOW) OF_GROUP)', legend: invalid datagrams}
+                - {expr: 'sum(rate(murmur.state.merges{AGENTS, murmur.state.merge.outcome="full"}NOW) OF_GROUP)', legend: state full}
                 - {expr: 'sum(rate(murmur.state.merges{AGENTS, murmur.state.merge.outcome="forged"}NOW) OF_GROUP)', legend: forged entries}
                 - {expr: 'sum(rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}NOW) OF_GROUP)', legend: unanswered}
 
     - uid: murmur-gossip
       file: gossip
       title: Murmur / Gossip and convergence
-      description: How updates spread, and how agents come to hold the same.
+      description: How updates propagate and how agents converge.
       rows:
         - title: Updates
           panels:
-            - {title: Time from writing to application, kind: timeseries, width: 8, unit: s, nothing: "No update known", times: 'murmur.gossip.propagation.delay_bucket{AGENTS}'}
+            - {title: Propagation delay, kind: timeseries, width: 8, unit: s, nothing: No updates, times: 'murmur.gossip.propagation.delay_bucket{AGENTS}'}
             - {title: Writes, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.state.writes{AGENTS}NOW)', rank: 'rate(murmur.state.writes{AGENTS}SHOWN)'}
-            - {title: Bytes held, kind: timeseries, width: 8, unit: bytes, each: 'murmur.state.usage{AGENTS}', rank: 'max_over_time(murmur.state.usage{AGENTS}SHOWN)'}
+            - {title: State size, kind: timeseries, width: 8, unit: bytes, each: 'murmur.state.usage{AGENTS}', rank: 'max_over_time(murmur.state.usage{AGENTS}SHOWN)'}
         - title: Rounds
           panels:
             - {title: Rounds, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.gossip.rounds{AGENTS}NOW)', rank: '- rate(murmur.gossip.rounds{AGENTS}SHOWN)'}
-            - {title: Exchanges opened, kind: timeseries, width: 8, unit: ops, queries: [{expr: 'sum by (murmur.exchange.outcome) (rate(murmur.gossip.exchanges{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_exchange_outcome}}"}]}
-            - {title: Digests without an answer, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}NOW)', rank: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}SHOWN)'}
+            - {title: Exchanges initiated, kind: timeseries, width: 8, unit: ops, queries: [{expr: 'sum by (murmur.exchange.outcome) (rate(murmur.gossip.exchanges{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_exchange_outcome}}"}]}
+            - {title: Unanswered digests, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}NOW)', rank: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}SHOWN)'}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
-            - {title: What came of received entries, kind: timeseries, width: 12, unit: ops, queries: [{expr: 'sum by (murmur.state.merge.outcome) (rate(murmur.state.merges{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_state_merge_outcome}}"}]}
+            - {title: Received entries by outcome, kind: timeseries, width: 12, unit: ops, queries: [{expr: 'sum by (murmur.state.merge.outcome) (rate(murmur.state.merges{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_state_merge_outcome}}"}]}
             - {title: Peers contacted, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.contacts{AGENTS}NOW)', rank: 'rate(murmur.gossip.contacts{AGENTS}SHOWN)'}
-            - {title: Entries passed on, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.news{AGENTS}NOW)', rank: 'rate(murmur.gossip.news{AGENTS}SHOWN)'}
-            - {title: Agents between writer and reader, kind: timeseries, width: 6, times: 'murmur.gossip.propagation.hops_bucket{AGENTS}'}
-            - {title: Duration of exchanges, kind: timeseries, width: 6, unit: s, times: 'murmur.gossip.exchange.duration_bucket{AGENTS}'}
+            - {title: Entries forwarded, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.news{AGENTS}NOW)', rank: 'rate(murmur.gossip.news{AGENTS}SHOWN)'}
+            - {title: Propagation hops, kind: timeseries, width: 6, times: 'murmur.gossip.propagation.hops_bucket{AGENTS}'}
+            - {title: Exchange duration, kind: timeseries, width: 6, unit: s, times: 'murmur.gossip.exchange.duration_bucket{AGENTS}'}
             - {title: Exchanges answered, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.exchange.agreement) (rate(murmur.gossip.answers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_exchange_agreement}}"}]}
             - {title: Repairs, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum(rate(murmur.gossip.repairs{AGENTS}NOW) OF_GROUP)', legend: repairs}]}
-            - {title: Tombstones dropped, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum(rate(murmur.state.collected{AGENTS}NOW) OF_GROUP)', legend: tombstones}]}
-            - {title: Contents fetched, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.content.fetch.outcome) (rate(murmur.content.fetches{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_content_fetch_outcome}}"}]}
+            - {title: Tombstones collected, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum(rate(murmur.state.collected{AGENTS}NOW) OF_GROUP)', legend: tombstones}]}
+            - {title: Large values fetched, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.content.fetch.outcome) (rate(murmur.content.fetches{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_content_fetch_outcome}}"}]}
 
     - uid: murmur-membership
       file: membership
       title: Murmur / Membership and hierarchy
-      description: Which members are believed to be there, which agents lead, and which are slow.
+      description: Member states, group leaders and slow agents.
       rows:
         - title: Members
           panels:
             - title: Members by state
-              description: What most agents of each group believe, added up.
+              description: The median view of each group, summed over all groups.
               kind: timeseries
               width: 8
               queries: [{expr: 'sum by (murmur.member.state) (quantile by (murmur.swarm.name, murmur.group.id, murmur.member.state) (0.5, murmur.membership.size{AGENTS, murmur.group.id=~"$group"}))', legend: "{{murmur_member_state}}"}]
-            - {title: How slow agents find themselves, kind: timeseries, width: 8, each: 'murmur.agent.awareness.score{AGENTS}', rank: 'max_over_time(murmur.agent.awareness.score{AGENTS}SHOWN)'}
-            - {title: How far clocks are ahead of the others, kind: timeseries, width: 8, unit: s, signed: true, each: 'murmur.clock.difference{AGENTS}', rank: 'max_over_time(abs(murmur.clock.difference{AGENTS})[$__range:1m] @ end())'}
+            - {title: Local health score (0 is healthy), kind: timeseries, width: 8, each: 'murmur.agent.awareness.score{AGENTS}', rank: 'max_over_time(murmur.agent.awareness.score{AGENTS}SHOWN)'}
+            - {title: Clock skew, kind: timeseries, width: 8, unit: s, signed: true, each: 'murmur.clock.difference{AGENTS}', rank: 'max_over_time(abs(murmur.clock.difference{AGENTS})[$__range:1m] @ end())'}
         - title: Leaders
           panels:
-            - title: Who leads
-              description: "Each bar is an agent that leads, with its term. On level 0 it leads agents, on the levels above groups."
+            - title: Current leaders
+              description: "Each bar is a leader, labelled with its term. At level 0 it leads agents, at higher levels groups."
               kind: state-timeline
               width: 12
               colour: green
               unit: "prefix:term "
               states: [{value: -1, text: unknown, colour: gray}]
-              nothing: "Nobody: a flat swarm needs no leader"
+              nothing: "None: a flat swarm needs no leader"
               queries: [{expr: 'topk(20, max by (murmur.agent.name, murmur.group.id, murmur.group.level) (murmur.leader.term{AGENTS, murmur.group.id=~"$group"}))', legend: "{{murmur_agent_name}}, level {{murmur_group_level}} of {{murmur_group_id}}"}, {expr: '- SILENCE', legend: all groups}]
             - title: Groups without a leader
               kind: state-timeline
@@ -234,90 +234,90 @@ params:
               states: [{value: 0, text: no leader, colour: red}, {value: 4, text: unknown, colour: gray}]
               nothing: None
               queries: [{expr: 'topk(20, max by (murmur.swarm.name, murmur.group.id) (murmur.group.leaders{AGENTS, murmur.group.id=~"$group"}) == 0)', legend: "{{murmur_group_id}}"}, {expr: '4 * SILENCE', legend: all groups}]
-            - {title: Leaders that stepped down, kind: timeseries, width: 6, queries: [{expr: 'sum(increase(murmur.leader.resignations{AGENTS}NOW) OF_GROUP)', legend: leaders}]}
+            - {title: Leader resignations, kind: timeseries, width: 6, queries: [{expr: 'sum(increase(murmur.leader.resignations{AGENTS}NOW) OF_GROUP)', legend: leaders}]}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
-            - {title: Changes of belief, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.member.state) (increase(murmur.membership.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_member_state}}"}]}
-            - title: Claims refuted, members forgotten
+            - {title: Member state changes, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.member.state) (increase(murmur.membership.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_member_state}}"}]}
+            - title: Refutations and removals
               kind: timeseries
               width: 6
               queries:
                 - {expr: 'sum(increase(murmur.membership.refutations{AGENTS}NOW) OF_GROUP)', legend: refuted}
-                - {expr: 'sum(increase(murmur.membership.removals{AGENTS}NOW) OF_GROUP)', legend: forgotten}
+                - {expr: 'sum(increase(murmur.membership.removals{AGENTS}NOW) OF_GROUP)', legend: removed}
             - {title: Probes, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.probe.outcome) (rate(murmur.probes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_probe_outcome}}"}]}
-            - {title: Duration of probes, kind: timeseries, width: 6, unit: s, times: 'murmur.probe.duration_bucket{AGENTS}'}
-            - {title: Steps in elections, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.election.step) (increase(murmur.election.steps{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_election_step}}"}]}
-            - title: Duration of elections, mean
+            - {title: Probe duration, kind: timeseries, width: 6, unit: s, times: 'murmur.probe.duration_bucket{AGENTS}'}
+            - {title: Election steps, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.election.step) (increase(murmur.election.steps{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_election_step}}"}]}
+            - title: Mean election duration
               kind: timeseries
               width: 6
               unit: s
-              nothing: No election known
+              nothing: No elections
               queries: [{expr: 'sum by (murmur.group.level) (increase(murmur.election.duration_sum{AGENTS}NOW) OF_GROUP) / (sum by (murmur.group.level) (increase(murmur.election.duration_count{AGENTS}NOW) OF_GROUP) > 0)', legend: "level {{murmur_group_level}}"}]
-            - {title: Stages entered, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.agent.state) (increase(murmur.agent.transitions{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_agent_state}}"}]}
-            - {title: What became of clocks, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.clock.change) (increase(murmur.clock.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_clock_change}}"}]}
-            - {title: Changes of the tree, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.hierarchy.change) (increase(murmur.hierarchy.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_hierarchy_change}}"}]}
-            - {title: Counts of the swarm, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.count.outcome) (increase(murmur.hierarchy.counts{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_count_outcome}}"}]}
-            - {title: Messages that changed nothing, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.message.family, error.type) (rate(murmur.hierarchy.refusals{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_message_family}} {{error_type}}"}]}
-            - title: Updates carried along the tree
+            - {title: Lifecycle transitions, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.agent.state) (increase(murmur.agent.transitions{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_agent_state}}"}]}
+            - {title: Clock events, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.clock.change) (increase(murmur.clock.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_clock_change}}"}]}
+            - {title: Tree changes, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.hierarchy.change) (increase(murmur.hierarchy.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_hierarchy_change}}"}]}
+            - {title: Swarm counts, kind: timeseries, width: 6, queries: [{expr: 'sum by (murmur.count.outcome) (increase(murmur.hierarchy.counts{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_count_outcome}}"}]}
+            - {title: Rejected or ignored messages, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.message.family, error.type) (rate(murmur.hierarchy.refusals{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_message_family}} {{error_type}}"}]}
+            - title: Multicast through the tree
               kind: timeseries
               width: 6
               unit: ops
               queries:
                 - {expr: 'sum(rate(murmur.multicast.entries{AGENTS}NOW) OF_GROUP)', legend: entries}
-                - {expr: 'sum(rate(murmur.multicast.announcements{AGENTS}NOW) OF_GROUP)', legend: offers}
-                - {expr: 'sum(rate(murmur.multicast.abandonments{AGENTS}NOW) OF_GROUP)', legend: given up}
+                - {expr: 'sum(rate(murmur.multicast.announcements{AGENTS}NOW) OF_GROUP)', legend: announcements}
+                - {expr: 'sum(rate(murmur.multicast.abandonments{AGENTS}NOW) OF_GROUP)', legend: abandoned}
 
     - uid: murmur-decisions
       file: decisions
       title: Murmur / Decisions
-      description: What a swarm with voters decides, and what keeps it from deciding.
+      description: The questions that the voters decide, and what prevents decisions.
       rows:
         - title: Questions
           panels:
             - title: Open questions
-              description: "What most agents know. A question is due when the voters only have to agree on its result, which takes them less than a second."
+              description: "The median across agents. A question is due when the voters only have to agree on its result, which normally takes less than a second."
               kind: timeseries
               width: 8
-              nothing: No voters known
+              nothing: No voters
               queries: [{expr: 'sum by (murmur.question.state) (quantile by (murmur.swarm.name, murmur.question.state) (0.5, murmur.question.open{AGENTS}))', legend: "{{murmur_question_state}}"}]
-            - title: How questions ended
-              description: What most agents know.
+            - title: Question results
+              description: The median across agents.
               kind: timeseries
               width: 8
-              nothing: No voters known
+              nothing: No voters
               queries: [{expr: 'sum by (murmur.question.outcome) (quantile by (murmur.swarm.name, murmur.question.outcome) (0.5, increase(murmur.question.results{AGENTS}NOW)))', legend: "{{murmur_question_outcome}}"}]
             - title: Voters
-              description: "All of them, and those that run and tell. More than two thirds of the weight must run."
+              description: "All voters, and those that are running and export metrics. Voters with more than two thirds of the weight must be running."
               kind: timeseries
               width: 8
-              nothing: No voters known
+              nothing: No voters
               queries: [{expr: 'sum(max by (murmur.swarm.name) (murmur.epoch.voters{AGENTS}))', legend: all}, {expr: 'sum(murmur.agent.voter{AGENTS})', legend: running}]
-        - title: What goes wrong
+        - title: Problems
           panels:
-            - title: Rounds without agreement
-              description: "One now and then is a voter that was away. Many are clocks that differ, or a slow network."
+            - title: Failed rounds
+              description: "An occasional one means that a voter was down. Many indicate clock skew or a slow network."
               kind: timeseries
               width: 12
-              nothing: No voters known
+              nothing: No voters
               queries: [{expr: 'max by (murmur.swarm.name) (increase(murmur.decision.failed_rounds{AGENTS}NOW))', legend: "{{murmur_swarm_name}}"}]
-            - title: Voters that lied
-              description: "How often agents learnt of a proof. `murmur voters` names them."
+            - title: Equivocations
+              description: "How often agents received evidence that a voter signed conflicting messages. `murmur voters` identifies the voters."
               kind: timeseries
               width: 12
-              nothing: No voters known
-              queries: [{expr: 'sum(increase(murmur.decision.contradictions{AGENTS}NOW))', legend: noticed}]
+              nothing: No voters
+              queries: [{expr: 'sum(increase(murmur.decision.contradictions{AGENTS}NOW))', legend: detected}]
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
-            - {title: Votes, kind: timeseries, width: 12, nothing: No voters known, queries: [{expr: 'sum(increase(murmur.question.votes{AGENTS}NOW))', legend: votes}]}
-            - {title: How long voters take to agree, kind: timeseries, width: 12, unit: s, nothing: No voters known, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: half}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: "99 %"}]}
-            - {title: Messages that changed nothing, kind: timeseries, width: 12, nothing: No voters known, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
+            - {title: Votes, kind: timeseries, width: 12, nothing: No voters, queries: [{expr: 'sum(increase(murmur.question.votes{AGENTS}NOW))', legend: votes}]}
+            - {title: Consensus latency, kind: timeseries, width: 12, unit: s, nothing: No voters, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p99}]}
+            - {title: Rejected or ignored messages, kind: timeseries, width: 12, nothing: No voters, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
 
     - uid: murmur-ledger
       file: ledger
       title: Murmur / Ledger
-      description: Whether every shard has a leader, how fast it commits, and how much it holds.
+      description: Leaders, commit latency and size of the ledger's shards.
       rows:
         - title: Requests
           panels:
@@ -326,104 +326,104 @@ params:
               kind: timeseries
               width: 8
               unit: reqps
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'sum(rate(murmur.ledger.request.duration_count{AGENTS}NOW))', legend: "all"}, {expr: 'sum by (error.type) (rate(murmur.ledger.request.duration_count{AGENTS, error.type=~".+"}NOW))', legend: "{{error_type}}"}]
-            - title: How long requests take
+            - title: Request latency
               kind: timeseries
               width: 8
               unit: s
-              nothing: No ledger known
-              queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.ledger.request.duration_bucket{AGENTS}NOW)))', legend: "half"}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.ledger.request.duration_bucket{AGENTS}NOW)))', legend: "99 %"}]
-            - title: How long replication takes
+              nothing: No ledger
+              queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.ledger.request.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.ledger.request.duration_bucket{AGENTS}NOW)))', legend: p99}]
+            - title: Replication latency
               kind: timeseries
               width: 8
               unit: s
-              nothing: No ledger known
-              queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.ledger.commit.duration_bucket{AGENTS}NOW)))', legend: "half"}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.ledger.commit.duration_bucket{AGENTS}NOW)))', legend: "99 %"}]
+              nothing: No ledger
+              queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.ledger.commit.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.ledger.commit.duration_bucket{AGENTS}NOW)))', legend: p99}]
         - title: Raft
           panels:
             - title: Leaders
-              description: "A shard without a leader answers nothing."
+              description: "A shard without a leader serves no requests."
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.leader{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Term
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.term{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Leader changes
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.leader_changes{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Commit index
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.commit.index{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
-            - title: Committed and not applied
-              description: "Entries at the replica that has the most of them."
+            - title: Apply lag
+              description: "Entries that are committed but not applied, at the replica with the largest backlog."
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.commit.index{AGENTS} - murmur.ledger.applied.index{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
-            - title: Agents in trouble
+            - title: Unhealthy agents
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'sum by (murmur.ledger.cause) (murmur.ledger.troubles{AGENTS})', legend: "{{murmur_ledger_cause}}"}]
         - title: State
           panels:
-            - title: Size of shards
+            - title: Shard size
               kind: timeseries
               width: 8
               unit: bytes
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.usage{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
-            - title: Size of snapshots
+            - title: Snapshot size
               kind: timeseries
               width: 8
               unit: bytes
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.snapshot.size{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Replicas moved
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.moves{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Defects found in files
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.repairs{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Sessions
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.sessions{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Open transactions
               kind: timeseries
               width: 8
-              nothing: No ledger known
+              nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.open_transactions{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
 
     - uid: murmur-process
       file: process
       title: Murmur / Process
-      description: "What an agent costs its machine: the JVM, the SDK of OpenTelemetry and the API."
+      description: "An agent's resource usage: the JVM, the OpenTelemetry SDK and the API."
       rows:
         - title: Process
           panels:
-            - title: How full heaps are after a collection
+            - title: Heap usage after GC
               kind: timeseries
               width: 8
               unit: percentunit
               each: 'sum by (job, instance, murmur.agent.name) (jvm.memory.used_after_last_gc{AGENTS, OLD}) / sum by (job, instance, murmur.agent.name) (jvm.memory.limit{AGENTS, OLD})'
               rank: 'max_over_time(jvm.memory.used_after_last_gc{AGENTS, OLD}SHOWN)'
-            - {title: Requests that failed, kind: timeseries, width: 8, unit: reqps, nothing: None known, each: 'rate(http.server.request.duration_count{AGENTS, error.type=~"5.."}NOW)', rank: 'rate(http.server.request.duration_count{AGENTS, error.type=~"5.."}SHOWN)'}
-            - {title: Spans dropped, kind: timeseries, width: 8, unit: ops, nothing: None known, each: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}NOW)', rank: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}SHOWN)'}
+            - {title: Failed requests, kind: timeseries, width: 8, unit: reqps, nothing: None, each: 'rate(http.server.request.duration_count{AGENTS, error.type=~"5.."}NOW)', rank: 'rate(http.server.request.duration_count{AGENTS, error.type=~"5.."}SHOWN)'}
+            - {title: Spans dropped, kind: timeseries, width: 8, unit: ops, nothing: None, each: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}NOW)', rank: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}SHOWN)'}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
@@ -433,29 +433,29 @@ params:
             - {title: Threads, kind: timeseries, width: 6, each: 'jvm.thread.count{AGENTS}', rank: 'max_over_time(jvm.thread.count{AGENTS}SHOWN)'}
             - {title: Classes, kind: timeseries, width: 6, each: 'jvm.class.count{AGENTS}', rank: 'max_over_time(jvm.class.count{AGENTS}SHOWN)'}
             - {title: Requests, kind: timeseries, width: 6, unit: reqps, queries: [{expr: 'sum by (http.route, http.response.status_code) (rate(http.server.request.duration_count{AGENTS, http.response.status_code=~".+"}NOW) OF_GROUP)', legend: "{{http_route}} {{http_response_status_code}}"}]}
-            - {title: Duration of requests, kind: timeseries, width: 6, unit: s, description: "Without watches, which last as long as somebody follows.", times: 'http.server.request.duration_bucket{AGENTS, http.route!~".*/watch"}'}
+            - {title: Request latency, kind: timeseries, width: 6, unit: s, description: "Excludes watches, which last until the client disconnects.", times: 'http.server.request.duration_bucket{AGENTS, http.route!~".*/watch"}'}
             - title: Dropped or not exported
               kind: timeseries
               width: 6
               unit: ops
-              nothing: Nothing
-              description: What a receiver that is slow, away or refusing costs.
+              nothing: None
+              description: Telemetry lost because the receiver is slow, down or rejecting exports.
               queries:
                 - {expr: 'sum(rate(otel.sdk.processor.log.processed{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: events dropped}
-                - {expr: 'sum(rate(otel.sdk.exporter.span.exported{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: spans refused}
-                - {expr: 'sum(rate(otel.sdk.exporter.log.exported{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: events refused}
-                - {expr: 'sum(rate(otel.sdk.exporter.metric_data_point.exported{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: points refused}
+                - {expr: 'sum(rate(otel.sdk.exporter.span.exported{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: spans not exported}
+                - {expr: 'sum(rate(otel.sdk.exporter.log.exported{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: events not exported}
+                - {expr: 'sum(rate(otel.sdk.exporter.metric_data_point.exported{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: points not exported}
             - {title: Spans started, kind: timeseries, width: 6, unit: ops, each: 'rate(otel.sdk.span.started{AGENTS}NOW)', rank: 'rate(otel.sdk.span.started{AGENTS}SHOWN)'}
             - {title: Spans waiting for export, kind: timeseries, width: 6, each: 'otel.sdk.processor.span.queue.size{AGENTS}', rank: 'max_over_time(otel.sdk.processor.span.queue.size{AGENTS}SHOWN)'}
-            - {title: "Duration of exports, mean", kind: timeseries, width: 6, unit: s, queries: [{expr: 'sum by (otel.component.type) (rate(otel.sdk.exporter.operation.duration_sum{AGENTS}NOW) OF_GROUP) / (sum by (otel.component.type) (rate(otel.sdk.exporter.operation.duration_count{AGENTS}NOW) OF_GROUP) > 0)', legend: "{{otel_component_type}}"}]}
-            - {title: "Collection of metrics, mean", kind: timeseries, width: 6, unit: s, queries: [{expr: 'sum(rate(otel.sdk.metric_reader.collection.duration_sum{AGENTS}NOW) OF_GROUP) / (sum(rate(otel.sdk.metric_reader.collection.duration_count{AGENTS}NOW) OF_GROUP) > 0)', legend: mean}]}
+            - {title: Mean export duration, kind: timeseries, width: 6, unit: s, queries: [{expr: 'sum by (otel.component.type) (rate(otel.sdk.exporter.operation.duration_sum{AGENTS}NOW) OF_GROUP) / (sum by (otel.component.type) (rate(otel.sdk.exporter.operation.duration_count{AGENTS}NOW) OF_GROUP) > 0)', legend: "{{otel_component_type}}"}]}
+            - {title: Mean metric collection duration, kind: timeseries, width: 6, unit: s, queries: [{expr: 'sum(rate(otel.sdk.metric_reader.collection.duration_sum{AGENTS}NOW) OF_GROUP) / (sum(rate(otel.sdk.metric_reader.collection.duration_count{AGENTS}NOW) OF_GROUP) > 0)', legend: mean}]}
 
 templates:
   - template: dashboard.json.j2
     application_mode: each
     file_name: "telemetry-schema/dashboards/{{ ctx.file }}.json"
     filter: |
-      # Names in Prometheus, as OpenTelemetry translates them: by unit and kind, with underscores.
+      # OpenTelemetry's translation to Prometheus names: underscores, and suffixes for unit and instrument.
       def label_name: gsub("[^a-zA-Z0-9_]"; "_");
       def suffix: if .unit == "s" then "_seconds" elif .unit == "By" then "_bytes" elif .unit == "1" and .instrument == "gauge" then "_ratio" else "" end;
       def prometheus: (.name | label_name) + suffix + (if .instrument == "counter" then "_total" else "" end);
@@ -471,18 +471,18 @@ templates:
           reduce $words[] as $word (.; gsub("\\b\($word.word)\\b"; $word.means))
           | gsub(names; .name | translated);
 
-        # Each agent by name where they can be told apart. Of many, the first few by name, and how all of them are. Prometheus
-        # does not heed `@ end()` in the number that topk is given, so there are two of them.
+        # Draws agents by name if there are few, otherwise the top five and percentiles. There are two topk calls because
+        # Prometheus ignores `@ end()` in topk's first argument.
         def agents:
           ("sum by (job, instance, murmur_agent_name) (\(.each) OF_GROUP)") as $each
           | "sum by (job, instance) (\(.rank) EVER_OF)" as $rank
           | [{expr: "\($each) and on (job, instance) (topk(5, \($rank)) or topk(20, \($rank)) and on () MANY == 0)", legend: "{{murmur_agent_name}}"}]
-            + [([0.1, "10 % have less"], [0.5, "half have less"], [0.9, "90 % have less"])
+            + [([0.1, "p10"], [0.5, "p50"], [0.9, "p90"])
                | {expr: "quantile(\(.[0]), \($each)) and on () MANY == 1", legend: .[1]}];
         def times: (["0.5", "p50"], ["0.99", "p99"]) as $q | {expr: "histogram_quantile(\($q[0]), sum by (le) (rate(\(.times)NOW) OF_GROUP)) >= 0", legend: $q[1]};
         def target($ref; $moment): {ref: ($ref | tojson), moment: $moment, expr: (.expr | promql | tojson), legend: (.legend | tojson)};
 
-        # --- how a panel looks, in Grafana's words ---
+        # --- Grafana's panel options ---
         def colour: "\"color\": {\"mode\": \"fixed\", \"fixedColor\": \(tojson)}";
         def thresholds: "\"thresholds\": {\"mode\": \"absolute\", \"steps\": [{\"color\": \"green\", \"value\": null}, {\"color\": \"red\", \"value\": \(.)}]}";
         def state: "\"\(.value)\": {\"text\": \(.text | tojson), \"color\": \(.colour | tojson)}";
@@ -503,10 +503,10 @@ templates:
           elif .kind == "state-timeline" then "{\"mergeValues\": true, \"showValue\": \"auto\", \"rowHeight\": 0.8, \"legend\": {\"showLegend\": false}}"
           else "{\"legend\": {\"displayMode\": \"list\", \"placement\": \"bottom\", \"showLegend\": true}, \"tooltip\": {\"mode\": \"multi\", \"sort\": \"desc\"}}" end;
 
-        # What the registry says of the first metric that is asked for.
+        # The registry's brief of the first metric in the query.
         def brief: [match(names; "g").string | of_metric | select(.) | .brief] | .[0];
         def panel($id; $x; $y; $height):
-          # A figure is that of this moment: an older one would look calm while nothing is told.
+          # Stat panels use instant queries: a stale value would look healthy while no metrics arrive.
           (if .kind == "stat" then "\"instant\": true, " else "" end) as $moment
           | (if .each then agents elif .times then [times] else .queries end) as $queries
           | {
@@ -537,7 +537,7 @@ templates:
           | {
               file, uid: (.uid | tojson), title: (.title | tojson), description: (.description | tojson),
               variables: ($variables | map(variable($variables[-1].name))),
-              # A closed row has its panels in it, an open one before it.
+              # Grafana nests the panels of a collapsed row inside it, and lists those of an open row after it.
               rows: ($grid.rows | map(
                 .panels[-1].id as $lowest
                 | .head = (if .closed then "" else "]}," end)

@@ -1,12 +1,12 @@
-# How the template beside this file makes the reference of the registry. Read by OpenTelemetry's Weaver and by the build's own
-# renderer, so it keeps to what both understand.
+# Generates the telemetry reference. Both OpenTelemetry's Weaver and `murmur schema docs` read this file, so it uses only
+# features that both support.
 whitespace_control:
   trim_blocks: true
   lstrip_blocks: true
   keep_trailing_newline: true
 params:
-  # Metrics of the SDK whose names at an agent's own endpoint do not follow from the registry: the SDK for Java counts in units
-  # of its own, and keeps `created` for itself.
+  # SDK metrics whose names on an agent's own endpoint cannot be derived from the registry: the Java SDK uses its own units,
+  # and reserves the suffix `created`.
   direct_names:
     otel.sdk.log.created: otel_sdk_log_total
     otel.sdk.processor.span.processed: otel_sdk_processor_span_processed_span_total
@@ -24,7 +24,7 @@ templates:
       def is_ours($name): $name | startswith("murmur.");
       def code: "`" + . + "`";
 
-      # Names in Prometheus, as OpenTelemetry translates them: by unit and kind, with underscores.
+      # OpenTelemetry's translation to Prometheus names: underscores, and suffixes for unit and instrument.
       def label_name: gsub("[^a-zA-Z0-9_]"; "_");
       def suffix:
         if .unit == "s" then "_seconds"
@@ -32,7 +32,7 @@ templates:
         elif .unit == "1" and .instrument == "gauge" then "_ratio"
         else "" end;
       def prometheus: (.name | label_name) + suffix + (if .instrument == "counter" then "_total" else "" end);
-      # The same at an agent's own endpoint, where no Collector translates.
+      # The name on an agent's own endpoint, without a Collector.
       def direct: $direct_names[.name] // (if .unit == "1" and .instrument == "gauge" then .name | label_name else prometheus end);
       def names: [prometheus, direct] | if .[0] == .[1] then [.[0]] else . end;
 
@@ -53,7 +53,7 @@ templates:
           url: $schema.schema_url,
           metrics: [.metrics[] | metric_row | select(.ours)],
           imported: [.metrics[] | metric_row | select(.ours | not)],
-          spans: [.spans[] | {type, kind, name: (if .name.note != "" and is_ours(.type) then "`" + .name.note + "`" else "as upstream has it" end), brief: (.brief | cell), attributes: (.attributes | attributes | listed)}],
+          spans: [.spans[] | {type, kind, name: (if .name.note != "" and is_ours(.type) then "`" + .name.note + "`" else "as defined by OpenTelemetry" end), brief: (.brief | cell), attributes: (.attributes | attributes | listed)}],
           events: [.events[] | {name, brief: (.brief | cell), attributes: (.attributes | attributes | listed)}],
           entities: [.entities[] | {type, brief: (.brief | cell), identity: (.identity | attributes | listed), description: (.description | attributes | listed)}],
           attributes: [.attributes[] | select(is_ours(.key)) | {key, type: type_name, brief: (.brief | cell), values: values}]

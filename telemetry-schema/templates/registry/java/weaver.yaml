@@ -1,5 +1,5 @@
-# How the templates beside this file make Java of the registry. OpenTelemetry's Weaver and the build's own renderer both
-# read it, so it keeps to what both understand: one filter shapes everything, and the templates only write it down.
+# Generates the Java constants. Both OpenTelemetry's Weaver and `murmur schema docs` read this file, so it uses only features
+# that both support: one filter computes everything, and the templates only print it.
 whitespace_control:
   trim_blocks: true
   lstrip_blocks: true
@@ -16,13 +16,13 @@ templates:
       def is_ours: startswith("murmur.");
       def trimmed: gsub("\\s+$"; "");
 
-      # The values of an enumeration: in the order of our registry, and upstream's by name.
+      # Enum values: ours in registry order, imported ones sorted by name.
       def members:
         .key as $key
         | if (.type | type) == "object" then [.type.members[] | select(.deprecated == null)] else [] end
         | if $key | is_ours then . else sort_by(.value) end
-        | map({value, constant: (.id | constant), brief: (if $key | is_ours then .brief else "As upstream has it." end)});
-      # Upstream's artifacts tell what is stable from what is not, and no more.
+        | map({value, constant: (.id | constant), brief: (if $key | is_ours then .brief else "Defined by OpenTelemetry." end)});
+      # OpenTelemetry's artifacts distinguish only stable from unstable.
       def level: if .key | is_ours then .stability elif .stability == "stable" then "stable" else "development" end | ascii_upcase;
       def is_open: any(.[]; .value == "_OTHER");
       def plain_type: if (.type | type) == "object" then "string" else .type end;
@@ -49,15 +49,15 @@ templates:
             values: ($members | map(.value | tojson) | join(", ")),
             members: (if $members | is_open then [] else $members end)
           };
-      # What must be said of an attribute: a value of its enumeration where it has one that knows all its values.
+      # The parameter for a required attribute. A closed enum gets its Java enum type.
       def parameter:
         attribute
         | if (.members | length) > 0
           then {key, constant, name: (.key | camel), type: ("MurmurAttributes." + .enumeration), value: ((.key | camel) + ".value()")}
           else {key, constant, name: (.key | camel), type: (.type | unboxed), value: (.key | camel)} end;
       def requirement: if type == "object" then keys[0] else . end | ascii_upcase;
-      # Lists are joined here: the engines of templates differ in the blanks they leave before a tag.
-      # A template stands for attributes whose keys nobody knows beforehand.
+      # Join lists here, because the template engines differ in the whitespace that they leave before a tag.
+      # Skip template attributes, whose keys are not known in advance.
       def known: [(. // [])[] | select((.type | type) == "object" or (.type | startswith("template") | not))];
       def uses:
         known
@@ -85,7 +85,7 @@ templates:
         elif .instrument == "gauge" then {kind: "DoubleGauge", call: "gaugeBuilder"}
         else {kind: "DoubleHistogram", call: "histogramBuilder"} end
         | . + {narrow: "", widen: ""};
-      # What of a metric is in the small set, in Java; nothing where it is not in there.
+      # A metric's `Basic` as Java source, or "" if it is not in the basic set.
       def texts: [(. // [])[] | tojson] | join(", ");
       def basic:
         if . == null then ""
@@ -99,14 +99,14 @@ templates:
           else (if .floating then . else . + {kind: (.kind | sub("Double"; "Long")), narrow: ".ofLongs()"} end) end
         | .floating |= tostring;
 
-      # A span's name in Java, with the values of the required attributes that it is made of.
+      # A Java expression for a span's name, with required attributes substituted.
       def title($required):
         split("{")
         | [.[0] | tojson]
           + [.[1:][] | split("}") | .[0] as $key | ($required[] | select(.key == $key) | .value), (.[1] | tojson)]
         | map(select(. != "\"\""))
         | join(" + ");
-      # Upstream's older files do not say how a span is named.
+      # OpenTelemetry's older files do not specify span names.
       def note: if .name.note != "" then .name.note elif .type == "http.server" then "{http.request.method} {http.route}" else "" end;
       def span:
         note as $title

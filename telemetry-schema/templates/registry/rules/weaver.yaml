@@ -1,12 +1,11 @@
-# How the templates beside this file make the rules for Prometheus, and the page that says what to do when an alert fires.
-# Read by OpenTelemetry's Weaver and by the build's own renderer, so it keeps to what both understand.
+# Generates the Prometheus rules and the alert reference. Both OpenTelemetry's Weaver and `murmur schema docs` read this file,
+# so it uses only features that both support.
 #
-# An expression is PromQL with the registry's own names of metrics and attributes, which have dots: what Prometheus calls
-# them comes from the registry, and what it does not have is an error. AGENT, PEER, SWARM and GROUP stand for the labels
-# that name one, and in texts for the name itself.
+# Expressions are PromQL with the registry's dotted metric and attribute names, which are translated to Prometheus names. An
+# unknown name is an error. The `words` below expand to identifying labels in expressions, and to their values in texts.
 #
-# Times: agents tell every 10 s, Prometheus scrapes and evaluates every 15 s, and the Collector ends a series 45 s after it
-# was told last. So what a killed agent told stays for up to a minute, and a trouble takes up to 40 s to be seen.
+# Timing: agents export every 10 s, Prometheus scrapes and evaluates every 15 s, and the Collector expires a series 45 s after
+# its last export. So a killed agent's series remain for up to a minute, and a health problem takes up to 40 s to appear.
 whitespace_control:
   trim_blocks: true
   lstrip_blocks: true
@@ -49,26 +48,26 @@ params:
       expr: sum by (job) (rate(murmur.gossip.exchanges{murmur.exchange.outcome="unanswered"}[5m])) / sum by (job) (rate(murmur.gossip.exchanges[5m]))
     - record: instance:murmur_network_io_bytes:rate_5m
       expr: sum by (network.io.direction, job, instance) (rate(murmur.network.io[5m]))
-    # Every group counts its own members, and its agents may differ for a moment: the sum of what most of them say.
+    # Each group counts its own members, and its agents may briefly disagree, so sum the groups' medians.
     - record: swarm:murmur_membership_size:alive
       expr: sum by (SWARM) (floor(quantile by (GROUP) (0.5, murmur.membership.size{murmur.member.state="alive"})))
 
-    # The name that the score had as long as it counted as a ratio.
+    # The score's name in release 0.1, where its unit was `1`.
     - record: murmur_agent_awareness_score_ratio
       expr: murmur.agent.awareness.score
 
   alerts:
-    # Others name it dead, and it tells nothing itself: those that are parted do. target_info alone says nothing: the Collector
-    # goes on telling of the spans of an agent that is gone.
+    # Reported dead and not exporting; a partitioned agent still exports. target_info alone is not enough, because the
+    # Collector keeps exporting span metrics of an agent that is gone.
     - alert: MurmurMembersDead
       expr: max by (PEER) (murmur.member.dead) unless on (murmur.peer.id) label_replace(target_info and on (job, instance) murmur.membership.size, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")
       for: 30s
       severity: warning
-      summary: "Member PEER is dead: it answers nobody and tells nothing."
-      description: "Start its agent again, with its data directory or in its place. If it will not come back, take it out of service: `./murmur forget MEMBER`."
-      more: "Until then nothing that was deleted is [collected](../internals/protocol/deletions.md); [members](members.md) says more. A process that runs and is frozen looks the same. At most ten of a group are named."
+      summary: "Member PEER is dead: it does not respond to probes and exports no metrics."
+      description: "Restart its agent with its data directory, or start a replacement. If it will not return, remove it: `./murmur forget MEMBER`."
+      more: "Until then, tombstones are not [collected](../internals/protocol/deletions.md); see [members](members.md#a-member-is-dead). A frozen process looks the same. At most ten members per group are reported."
 
-    # It tells, and it sends: the loop of an agent that stands sends nothing, and a killed one told for the last time.
+    # The agent must also be sending datagrams, which rules out a stalled event loop and the last export of a killed agent.
     - alert: MurmurMembersParted
       expr: >-
         max by (AGENT) (murmur.membership.size{murmur.member.state="alive"})
@@ -76,11 +75,11 @@ params:
         and on (job, instance) (target_info and on (murmur_agent_id) label_replace(murmur.member.dead, "murmur_agent_id", "$1", "murmur_peer_id", "(.+)"))
       for: 1m
       severity: critical
-      summary: "Agent AGENT runs and is cut off from members that count it as dead. It hears {{ $value }}, itself included."
-      description: "Compare `./murmur members` at agents of both sides, and look for the firewall, the route or the `agent.advertise` between them. They find each other again by themselves."
-      more: "All agents of both sides are named, at most ten of a group."
+      summary: "Agent AGENT is running but partitioned from members that consider it dead. Live members in its view, including itself: {{ $value }}."
+      description: "Compare `./murmur members` on both sides, and check firewalls, routes and `agent.advertise`. The agents reconnect automatically."
+      more: "The alert fires for the agents on both sides, at most ten per group."
 
-    # Two halves that disagree have no middle: the lesser one counts. One that finds no seed has an alert of its own.
+    # With two equal halves, the median is rounded down. An agent that cannot reach a seed has its own alert.
     - alert: MurmurMembershipDisagrees
       expr: >-
         max by (AGENT, murmur.group.id) (murmur.membership.size{murmur.member.state="alive"})
@@ -88,26 +87,26 @@ params:
         unless on (job, instance) murmur.agent.troubles{murmur.agent.trouble="seeds"} > 0
       for: 10m
       severity: warning
-      summary: "Agent AGENT counts {{ $value }} members more than most agents of its group, or fewer if negative."
-      description: "Agents know each other's changes within seconds, so it does not hear some. Compare `./murmur members` at this agent and at another."
-      more: "A one-way firewall rule and a wrong `agent.advertise` are the usual reasons."
+      summary: "The live member count of agent AGENT differs by {{ $value }} from the median of its group."
+      description: "Membership changes spread within seconds, so this agent is missing messages. Compare `./murmur members` on this agent and on another."
+      more: "The usual causes are a one-way firewall rule and a wrong `agent.advertise`."
 
     - alert: MurmurNoLeader
       expr: max by (GROUP) (murmur.group.leaders) == 0 and on (GROUP) max by (GROUP) (murmur.membership.size{murmur.member.state="alive"}) > 1
       for: 30s
       severity: critical
       summary: "Group GROUP has no leader."
-      description: "Most of its members must hear each other. `./murmur members` at one of them shows the dead: start them again, or take them out of service with `./murmur forget NAME`."
-      more: "Without a leader, the group hears from the rest of the swarm by repairs alone."
+      description: "A majority of its members must be able to reach each other. `./murmur members` on one of them shows the dead members: restart them, or remove them with `./murmur forget NAME`."
+      more: "Without a leader, the group receives updates from the rest of the swarm only through repairs."
 
     - alert: MurmurLeadersChange
       expr: sum by (SWARM) (increase(murmur.leader.resignations[5m])) > 10
       for: 5m
       severity: warning
-      summary: "Leaders of swarm SWARM step down again and again."
-      description: "Leaders lose their leases. Look for loss between the members of a group, and for slow agents (`MurmurAgentSlow`)."
+      summary: "Leaders in swarm SWARM keep stepping down."
+      description: "Leaders are losing their leases. Check for packet loss within groups, and for slow agents (`MurmurAgentSlow`)."
 
-    # A lone agent has nobody to gossip with, and one of two twins is silent on purpose.
+    # A lone agent has no peer to gossip with, and one of two agents with the same identity stops gossiping on purpose.
     - alert: MurmurGossipStopped
       expr: >-
         sum by (AGENT) (rate(murmur.gossip.rounds[45s])) == 0
@@ -115,206 +114,206 @@ params:
         unless on (job, instance) murmur.agent.troubles{murmur.agent.trouble="identity"} > 0
       for: 45s
       severity: critical
-      summary: "Agent AGENT runs and does not gossip: its loop stands."
-      description: "Take a thread dump for the report (`jcmd PID Thread.print`), then start the agent again."
+      summary: "Agent AGENT is running but not gossiping: its event loop is stalled."
+      description: "Take a thread dump for a bug report (`jcmd PID Thread.print`), then restart the agent."
 
-    # An agent that is alone asks nobody any more, so its score stays where its last questions left it.
+    # A lone agent sends no probes, so its score stays at its last value.
     - alert: MurmurAgentSlow
       expr: >-
         max by (AGENT) (murmur.agent.awareness.score) > 4
         and on (job, instance) murmur.membership.size{murmur.member.state="alive"} > 1
       for: 5m
       severity: warning
-      summary: "Agent AGENT finds itself slow, at {{ $value }} of 8: it misses answers that came."
-      description: "Give its machine CPU (`top` shows who takes it), and look at its network and at garbage collections."
+      summary: "Agent AGENT is too slow to process responses in time: its local health score is {{ $value }} of 8."
+      description: "Check its machine for CPU starvation (`top`), network problems and long garbage collection pauses."
 
     - alert: MurmurKeyDiffers
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="key"}) > 0
       for: 15s
       severity: warning
-      summary: "Somebody speaks to agent AGENT with a key that it does not have."
-      description: "`./murmur health` at this agent says from which address. If that is an agent of yours, give it the same `security.keys` and `swarm.id`, and start it again."
+      summary: "Agent AGENT receives datagrams encrypted with a key that it does not have."
+      description: "`./murmur health` on this agent shows the sender's address. If the sender is one of your agents, give it the same `security.keys` and `swarm.id`, and restart it."
 
     - alert: MurmurSeedsSilent
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="seeds"}) > 0
       for: 1m
       severity: warning
-      summary: "Agent AGENT does not find its swarm: no seed answers, or not at the address that others are told."
-      description: "`./murmur health` at this agent names the seeds and the reason. One of them must run, be reached by UDP, and have the same `security.keys` and `swarm.id`."
+      summary: "Agent AGENT cannot join its swarm: no seed responds, or not at the agent's advertised address."
+      description: "`./murmur health` on this agent shows the seeds and the cause. At least one seed must be running, be reachable over UDP, and have the same `security.keys` and `swarm.id`."
 
     - alert: MurmurIdentityTwice
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="identity"}) > 0
       for: 15s
       severity: critical
-      summary: "Two agents run as AGENT, with one key."
-      description: "A data directory was copied. Stop one of them, or start it once with `--new-identity`; `./murmur health` says where the other one is."
+      summary: "Two agents are running as AGENT, with the same identity key."
+      description: "A data directory was copied. Stop one of the agents, or start it once with `--new-identity`. `./murmur health` shows the address of the other one."
       more: "See [members](members.md#two-agents-have-one-identity)."
 
     - alert: MurmurClockWrong
       expr: max by (AGENT) (murmur.clock.difference) and on (job, instance) murmur.agent.troubles{murmur.agent.trouble="clock"} > 0
       for: 30s
       severity: critical
-      summary: "The clock of agent AGENT is {{ $value | humanizeDuration }} ahead of those of the others, or behind if negative."
-      description: "Set the clock of its machine, and have a time server keep it right: `timedatectl set-ntp true`."
+      summary: "The clock of agent AGENT is off by {{ $value | humanizeDuration }} from those of other members (positive is ahead)."
+      description: "Correct the system clock, and enable time synchronisation: `timedatectl set-ntp true`."
 
     - alert: MurmurStoreFails
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="store"}) > 0
       for: 15s
       severity: critical
-      summary: "Agent AGENT cannot save what it holds."
-      description: "`./murmur health` at this agent says why. Mostly its disk is full (`df -h`): make room, and it saves by itself."
+      summary: "Agent AGENT cannot persist its state."
+      description: "`./murmur health` on this agent shows the cause, usually a full disk (`df -h`). Free some space; the agent retries automatically."
 
     - alert: MurmurStateFull
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="memory"}) > 0
       for: 15s
       severity: critical
-      summary: "Agent AGENT is full: it refuses writes, and does not hold all that others do."
-      description: "Delete what is not needed (`./murmur delete KEY`), or raise `limits` and the heap (`MURMUR_JAVA_OPTS=-Xmx256m`) at all agents."
-      more: "A flood of writes ends here, too: the writes that do not fit are refused."
+      summary: "The state of agent AGENT is full: it rejects writes and lacks entries that other agents have."
+      description: "Delete unneeded keys (`./murmur delete KEY`), or raise `limits` and the heap size (`MURMUR_JAVA_OPTS=-Xmx256m`) on all agents."
+      more: "A flood of writes also triggers this alert: writes that do not fit are rejected."
 
-    # Where what lives ends up, or the whole heap where its pools are not told.
+    # The pool for long-lived objects, or the entire heap if pools are not reported.
     - alert: MurmurHeapFull
       expr: max by (AGENT) (jvm.memory.used_after_last_gc{jvm.memory.type="heap", jvm.memory.pool.name=~".*(Old|Tenured).*|ZHeap|Shenandoah|"} / jvm.memory.limit) > 0.9
       for: 1m
       severity: critical
-      summary: "The heap of agent AGENT is {{ $value | humanizePercentage }} full after a collection."
-      description: "Start it with more (`MURMUR_JAVA_OPTS=-Xmx256m`), or have it hold less."
+      summary: "The heap of agent AGENT is {{ $value | humanizePercentage }} full after garbage collection."
+      description: "Restart it with a larger heap (`MURMUR_JAVA_OPTS=-Xmx256m`), or store less data."
 
     - alert: MurmurPropagationSlow
       expr: histogram_quantile(0.99, sum by (le, SWARM) (rate(murmur.gossip.propagation.delay_bucket[5m]))) > 10
       for: 10m
       severity: warning
-      summary: "One of 100 updates in swarm SWARM takes {{ $value | humanizeDuration }} and more to an agent."
-      description: "Look for loss between agents, for slow agents (`MurmurAgentSlow`), and for clocks that differ: the delay is measured with two of them."
+      summary: "The p99 propagation delay in swarm SWARM is {{ $value | humanizeDuration }}."
+      description: "Check for packet loss, slow agents (`MurmurAgentSlow`) and clock skew: the delay is measured across two clocks."
 
     - alert: MurmurExchangesUnanswered
       expr: sum by (AGENT) (rate(murmur.gossip.exchanges{murmur.exchange.outcome="unanswered"}[5m])) / sum by (AGENT) (rate(murmur.gossip.exchanges[5m])) > 0.3
       for: 10m
       severity: warning
-      summary: "{{ $value | humanizePercentage }} of the digests of agent AGENT are not answered."
-      description: "Datagrams to or from it are lost: look at its network, and at `transport.receiveBuffer` and the system's limit for it."
+      summary: "{{ $value | humanizePercentage }} of the digests sent by agent AGENT get no response."
+      description: "Datagrams to or from the agent are being lost. Check its network, `transport.receiveBuffer`, and the operating system's limit for that buffer."
 
     - alert: MurmurThrottled
       expr: sum by (AGENT) (rate(murmur.network.throttles[5m])) > 0
       for: 10m
       severity: warning
-      summary: "Agent AGENT has more to send than its bound allows. Nothing is lost, it arrives later."
-      description: "Write less, or raise `transport.datagramsMax` (`tree.datagramsMax` in a tree)."
+      summary: "Agent AGENT has reached its rate limit for sending. Updates are delayed, not lost."
+      description: "Reduce the write rate, or raise `transport.datagramsMax` (`tree.datagramsMax` in a tree)."
 
     - alert: MurmurDatagramsRefused
       expr: sum by (AGENT) (rate(murmur.wire.refusals[5m])) > 1
       for: 10m
       severity: warning
-      summary: "Agent AGENT receives {{ $value | humanize }} datagrams a second that have the swarm's key and are not of its protocol."
-      description: "They come from agents of another version, mostly: `./murmur version` at each, and bring all to one."
+      summary: "Agent AGENT rejects {{ $value | humanize }} datagrams per second that use the swarm's key but not its protocol."
+      description: "The senders usually run another version. Check `./murmur version` on each agent, and bring all to the same version."
 
     - alert: MurmurForgedEntries
       expr: sum by (AGENT) (increase(murmur.state.merges{murmur.state.merge.outcome="forged"}[5m])) > 0
       for: 0m
       severity: critical
       summary: "Agent AGENT received entries that their owner did not sign. None was applied."
-      description: "Somebody who has the swarm's key writes in others' names. Find the sender by the `process` spans, and change the key (`security.keys`)."
+      description: "Someone with the swarm's key is impersonating other agents. Find the sender in the `process` spans, and rotate the key (`security.keys`)."
 
     - alert: MurmurVoterContradicts
       expr: sum by (SWARM) (increase(murmur.decision.contradictions[5m])) > 0
       for: 0m
       severity: critical
-      summary: "A voter of swarm SWARM signed two things that exclude each other. It loses its vote for a week."
-      description: "`./murmur voters` names it. Either its data directory was copied, so stop the copy, or somebody has its key or changed its program."
-      more: "The decision is right as long as such voters have less than a third of the weight. See [deciding together](../guides/voting.md)."
+      summary: "A voter in swarm SWARM signed two conflicting messages. It loses its vote for a week."
+      description: "`./murmur voters` identifies it. If its data directory was copied, stop the copy. Otherwise its key was stolen or its software was modified."
+      more: "Decisions remain correct while such voters have less than a third of the weight. See [equivocation](../guides/voting.md#equivocation)."
 
-    # Where less than a quorum runs, voters wait in one round, so no round fails either. What half of the voters say counts: one that
-    # was away may not know yet what the others decided.
+    # Without a quorum, voters wait in one round, so no round fails. Use the voters' median, because a voter that was down may
+    # not know the latest decisions yet.
     - alert: MurmurDecisionsWait
       expr: >-
         floor(quantile by (SWARM) (0.5, murmur.question.open{murmur.question.state="due"} and on (job, instance) murmur.agent.voter == 1)) > 0
       for: 2m
       severity: critical
-      summary: "{{ $value }} questions of swarm SWARM wait for their results: the voters do not agree."
-      description: "Voters with more than two thirds of the weight must run and hear each other. `./murmur members` shows the dead: start them again."
-      more: "If enough of them run, and `murmur_decision_failed_rounds_total` grows, compare their clocks. Nothing is lost: the results come once a quorum is there."
+      summary: "{{ $value }} questions in swarm SWARM are overdue: the voters cannot agree on their results."
+      description: "Voters with more than two thirds of the weight must be running and able to reach each other. `./murmur members` shows the dead ones: restart them."
+      more: "If enough are running and `murmur_decision_failed_rounds_total` is increasing, check for clock skew. Nothing is lost: the results follow once there is a quorum."
 
-    # Every agent reports it, so one alert stands for the swarm.
+    # Every agent reports it, so fire one alert per swarm.
     - alert: MurmurQuorumLost
       expr: sum by (SWARM) (murmur.agent.troubles{murmur.agent.trouble="quorum"}) > 0
       for: 2m
       severity: warning
-      summary: "{{ $value }} agents of swarm SWARM report that the voters cannot decide."
+      summary: "{{ $value }} agents in swarm SWARM report that the voters cannot decide."
       description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
-      more: "If they are lost for good, see [after a lost quorum](../guides/voting.md#after-a-lost-quorum)."
+      more: "If they are permanently lost, see [after a lost quorum](../guides/voting.md#after-a-lost-quorum)."
 
-    # A week, as the agent's log says it. Agents without security.passport have no such series.
+    # One week, like the warning in the agent's log. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds
       expr: max by (AGENT) (murmur.passport.remaining) < 604800
       for: 1m
       severity: warning
-      summary: "The passport of agent AGENT holds for {{ $value | humanizeDuration }} more."
-      description: "Have the authority make a new one, `murmur ca issue NAME.request`, and put it in the place of the old one (`security.passport`). With 0s the agent has none that is valid, and `./murmur health` says why."
-      more: "The agent takes the new file by itself, within seconds. See [renewing and revoking](../guides/voting.md#renewing-and-revoking)."
+      summary: "The passport of agent AGENT expires in {{ $value | humanizeDuration }}."
+      description: "Issue a new one with `murmur ca issue NAME.request`, and replace the file at `security.passport`. 0s means that the agent has no valid passport; `./murmur health` shows why."
+      more: "The agent reloads the file within seconds. See [renewing and revoking](../guides/voting.md#renewing-and-revoking)."
 
-    # Agents without ledger.bind have no series of the ledger.
+    # Agents without ledger.bind have no ledger series.
     - alert: MurmurLedgerHasNoLeader
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="no_leader"}) > 0
       for: 1m
       severity: critical
-      summary: "A shard of the ledger has no leader that agent AGENT knows. Its keys cannot be read or written there."
-      description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`. Keep every data directory: it may hold the last copy."
+      summary: "Agent AGENT cannot reach a leader for a ledger shard, so it cannot read or write that shard's keys."
+      description: "`./murmur ledger status` lists the shard's members. A majority must be running and able to reach each other at `ledger.bind`. Keep every data directory: it may contain the last copy."
 
     - alert: MurmurLedgerDiskFails
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="storage"}) > 0
       for: 1m
       severity: critical
-      summary: "A replica of the ledger at agent AGENT cannot write to its disk, or has damaged files."
-      description: "`./murmur ledger status` there says why. Make room in `store.dataDir`, or start the other members so that the replica can heal. Keep its files."
+      summary: "A ledger replica on agent AGENT cannot write to its disk, or has corrupt files."
+      description: "`./murmur ledger status` on this agent shows the cause. Free space in `store.dataDir`, or start the other members so that the replica can recover from them. Keep its files."
 
     - alert: MurmurLedgerLacksMember
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="degraded"}) > 0
       for: 5m
       severity: warning
-      summary: "A shard that agent AGENT leads has a member that is silent or behind, so it bears fewer failures."
-      description: "`./murmur ledger status` there names the member. Start it again, or add an agent with `ledger.bind` to take its place."
+      summary: "A shard led by agent AGENT has an unreachable or lagging member, so it tolerates fewer failures."
+      description: "`./murmur ledger status` on this agent identifies the member. Restart it, or add an agent with `ledger.bind` to replace it."
 
     - alert: MurmurLedgerNearlyFull
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="nearly_full"}) > 0
       for: 5m
       severity: warning
-      summary: "A shard at agent AGENT holds nine tenths of what it may, or outgrows the heap."
-      description: "Delete keys, or raise the heap if the health of the agent asks for it. A full shard refuses writes that need more room."
+      summary: "A shard on agent AGENT is at 90 % of its size limit, or is outgrowing the heap."
+      description: "Delete keys, or raise the heap size if `./murmur health` recommends it. A full shard rejects writes that need more space."
 
     - alert: MurmurLedgerNotFounded
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="not_founded"}) > 0
       for: 5m
       severity: warning
-      summary: "Agent AGENT knows no ledger."
-      description: "All agents of `ledger.founders` must run in one swarm, with the same founders, shards, replicas and size."
+      summary: "Agent AGENT has not founded (bootstrapped) or discovered a ledger."
+      description: "All agents in `ledger.founders` must be running in the same swarm, with the same founders, shards, replicas and size."
 
     - alert: MurmurLedgerFoundedTwice
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="other_ledger"}) > 0
       for: 1m
       severity: critical
-      summary: "Agent AGENT sees two ledgers in its swarm. Their keys and locks know nothing of each other."
-      description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, move their folders `ledger` aside, and start them without `ledger.founders`. Keep those folders: they hold the only copies of that ledger's keys."
+      summary: "Agent AGENT sees two ledgers in its swarm. Their keys and locks are independent of each other."
+      description: "`./murmur ledger status` shows each agent's ledger. Stop the agents of the wrong one, move their `ledger` directories aside, and start them without `ledger.founders`. Keep those directories: they contain the only copies of that ledger's keys."
 
     - alert: MurmurLedgerLeadersChange
       expr: max by (AGENT) (increase(murmur.ledger.leader_changes[10m])) > 5
       for: 1m
       severity: warning
-      summary: "A shard at agent AGENT had more than five leaders in ten minutes. Requests wait during each election."
-      description: "Look for slow disks, busy machines and lost packets, or raise `ledger.electionTimeout`."
+      summary: "A shard on agent AGENT changed leader more than five times in ten minutes. Requests wait during each election."
+      description: "Check for slow disks, overloaded machines and packet loss, or raise `ledger.electionTimeout`."
 
     - alert: MurmurApiErrors
       expr: sum by (AGENT) (rate(http.server.request.duration_count{error.type=~"5.."}[5m])) / sum by (AGENT) (rate(http.server.request.duration_count[5m])) > 0.05
       for: 5m
       severity: warning
-      summary: "{{ $value | humanizePercentage }} of the requests to the API of agent AGENT fail."
-      description: "Its log says why, with the trace of the request; `./murmur health` tells its troubles."
+      summary: "{{ $value | humanizePercentage }} of the API requests to agent AGENT fail."
+      description: "The agent's log has the cause and the trace of each request. `./murmur health` lists its health problems."
 
     - alert: MurmurApiFilesFail
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="api"}) > 0
       for: 1m
       severity: warning
-      summary: "The API of agent AGENT has a fault in its files: tokens, certificate or record of changes. It works on with what it had."
-      description: "`./murmur health` at this agent says which file, and what is wrong. The agent takes the mended file by itself."
+      summary: "The token file, certificate or audit log of the API of agent AGENT has a problem. The API keeps using what it last loaded."
+      description: "`./murmur health` on this agent shows the file and the error. The agent reloads the file once it is fixed."
 
     - alert: MurmurTelemetryDropped
       expr: >-
@@ -322,74 +321,74 @@ params:
         or sum by (AGENT) (rate(otel.sdk.processor.span.processed{error.type=~".+"}[5m])) > 0
       for: 10m
       severity: warning
-      summary: "The receiver of the spans and events of agent AGENT does not take them, so some are lost. The agent works on."
-      description: "Look at the receiver, which is slow, away or refuses (`./murmur health` at the agent says why), or lower `telemetry.spanShare`."
-      more: "`otelcol_receiver_refused_spans` on port 8888 counts what the Collector refused."
+      summary: "Agent AGENT is dropping spans or events, because the receiver does not accept them. The agent is otherwise unaffected."
+      description: "Check whether the receiver is slow, down or rejecting exports (`./murmur health` on the agent shows the cause), or lower `telemetry.spanShare`."
+      more: "`otelcol_receiver_refused_spans` on port 8888 counts the spans that the Collector rejected."
 
-    # What agents do together. Each agent sees it by itself, so the swarm has the pattern if any of them does.
+    # Each agent detects patterns independently, so fire if any agent does.
     - alert: MurmurFailuresCascade
       expr: max by (SWARM) (murmur.swarm.patterns{murmur.pattern.kind="cascade"}) > 0
       for: 0m
       severity: critical
-      summary: "Members of swarm SWARM die one after the other."
-      description: "`./murmur members` shows the dead. Look for what the next ones take over from them, such as load, and take that off the others before you start the dead again."
+      summary: "Members of swarm SWARM are failing one after another."
+      description: "`./murmur members` shows the dead members. Find out what shifts from them to the survivors, such as load, and relieve the survivors before you restart the dead."
 
     - alert: MurmurAgentsInLockstep
       expr: max by (SWARM) (murmur.swarm.patterns{murmur.pattern.kind="lockstep"}) > 0
       for: 0m
       severity: warning
-      summary: "Agents of swarm SWARM write at the same moments, again and again."
-      description: "`./murmur patterns` says how many. Mostly jobs start at the same second: give each a random delay, so that what they use is not asked by all at once."
+      summary: "Agents in swarm SWARM repeatedly write at the same time."
+      description: "`./murmur patterns` shows how many. The usual cause is jobs that start in the same second: add random jitter, so that they do not all hit shared resources at once."
 
     - alert: MurmurOpinionsSplit
       expr: max by (SWARM) (murmur.swarm.patterns{murmur.pattern.kind="split"}) > 0
       for: 0m
       severity: warning
-      summary: "Agents of swarm SWARM agreed, and hold two opinions now."
-      description: "`./murmur patterns` says under which name, and `./murmur list` shows the value of each agent. A rollout that stopped half-way looks like this."
+      summary: "Agents in swarm SWARM that agreed are split between two values."
+      description: "`./murmur patterns` shows the key name, and `./murmur list` shows each agent's value. A stalled rollout looks like this."
 
     - alert: MurmurAgentUnlikeOthers
       expr: max by (SWARM) (murmur.swarm.patterns{murmur.pattern.kind="anomaly"}) > 0
       for: 0m
       severity: warning
-      summary: "The numbers that one agent of swarm SWARM tells are far from those of all others."
-      description: "`./murmur patterns` names the agent and its key. Look at what runs beside it."
+      summary: "One agent in swarm SWARM publishes values far from those of all others."
+      description: "`./murmur patterns` shows the agent and its key. Check the workload on its machine."
 
     - alert: MurmurAgentsHerd
       expr: max by (SWARM) (murmur.swarm.patterns{murmur.pattern.kind="herding"}) > 0
       for: 0m
       severity: warning
-      summary: "Most agents of swarm SWARM moved to the same opinion within seconds."
-      description: "`./murmur patterns` says under which name. If it names a server or a zone, that one may now get all the load."
+      summary: "Most agents in swarm SWARM switched to the same value within seconds."
+      description: "`./murmur patterns` shows the key name. If the value is a server or a zone, it may now receive all the load."
 
     - alert: MurmurAgentsAgree
       expr: max by (SWARM) (murmur.swarm.patterns{murmur.pattern.kind="convergence"}) > 0
       for: 0m
       severity: info
-      summary: "Agents of swarm SWARM that differed came to agree."
-      description: "Nothing needs to be done. `./murmur patterns` says under which name."
+      summary: "Agents in swarm SWARM converged on the same value."
+      description: "No action is needed. `./murmur patterns` shows the key name."
 
-    # While Prometheus cannot reach what it scrapes, no other alert can fire.
+    # No other alert can fire while Prometheus cannot reach its target.
     - alert: MurmurTargetAway
       expr: up{job=~"swarm|collector|murmur.*"} == 0
       for: 45s
       severity: critical
-      summary: "Prometheus gets nothing from TARGET: no other alert can tell of the agents behind it."
-      description: "If it is the Collector, start it again: `otelcol --config=collector.yaml`. If it is an agent that serves its own metrics, look whether it runs."
+      summary: "Prometheus cannot scrape TARGET, so no other alert can fire for the agents behind it."
+      description: "If it is the Collector, restart it: `otelcol --config=collector.yaml`. If it is an agent that serves its own metrics, check that it is running."
 
     - alert: MurmurNothingTold
       expr: absent(murmur.membership.size) unless on () up{job=~"swarm|collector|murmur.*"} == 0
       for: 30s
       severity: critical
-      summary: "No agent tells anything, so no other alert can tell of them."
-      description: "Look whether agents run (`./murmur health`), whether their `telemetry.endpoint` is the Collector's, and whether Prometheus scrapes it."
+      summary: "No agent is exporting metrics, so no other alert can fire for them."
+      description: "Check that the agents are running (`./murmur health`), that their `telemetry.endpoint` points to the Collector, and that Prometheus scrapes it."
 
 templates:
   - template: rules.yaml.j2
     application_mode: single
     file_name: telemetry-schema/rules/murmur.rules.yaml
     filter: &rules |
-      # Names in Prometheus, as OpenTelemetry translates them: by unit and kind, with underscores.
+      # OpenTelemetry's translation to Prometheus names: underscores, and suffixes for unit and instrument.
       def label_name: gsub("[^a-zA-Z0-9_]"; "_");
       def suffix: if .unit == "s" then "_seconds" elif .unit == "By" then "_bytes" elif .unit == "1" and .instrument == "gauge" then "_ratio" else "" end;
       def prometheus: (.name | label_name) + suffix + (if .instrument == "counter" then "_total" else "" end);

@@ -3,7 +3,7 @@ package io.murmur.schema;
 import io.opentelemetry.api.common.AttributeKey;
 import java.util.List;
 
-/** The keys of all attributes, and the values of enumerations. Generated from the registry: change that. */
+/** Attribute keys and enum values. Generated from the registry; do not edit. */
 public final class MurmurAttributes {
     /** OpenTelemetry's {@code client.address}. */
     public static final AttributeKey<String> CLIENT_ADDRESS = AttributeKey.stringKey("client.address");
@@ -59,169 +59,169 @@ public final class MurmurAttributes {
     /** OpenTelemetry's {@code jvm.thread.state}. */
     public static final AttributeKey<String> JVM_THREAD_STATE = AttributeKey.stringKey("jvm.thread.state");
 
-    /** How slow the agent finds itself, 0 being healthy (Lifeguard's local health multiplier). */
+    /** The agent's local health score (Lifeguard's local health multiplier); 0 is healthy, higher is slower. */
     public static final AttributeKey<Long> AGENT_AWARENESS_SCORE = AttributeKey.longKey("murmur.agent.awareness.score");
 
-    /** The identifier of the agent, 64 bits in hexadecimal. */
+    /** The agent's ID, 64 bits in hexadecimal. */
     public static final AttributeKey<String> AGENT_ID = AttributeKey.stringKey("murmur.agent.id");
 
-    /** The number of the agent's life, raised by itself to refute a claim or after a restart. */
+    /** The agent's incarnation number, which it increments after a restart or to refute a suspicion. */
     public static final AttributeKey<Long> AGENT_INCARNATION = AttributeKey.longKey("murmur.agent.incarnation");
 
-    /** The name of the agent, for humans. */
+    /** The agent's human-readable name. */
     public static final AttributeKey<String> AGENT_NAME = AttributeKey.stringKey("murmur.agent.name");
 
-    /** The stage of the agent's life. */
+    /** The agent's lifecycle state. */
     public static final AttributeKey<String> AGENT_STATE = AttributeKey.stringKey("murmur.agent.state");
 
-    /** What is wrong with a running agent. */
+    /** The kind of trouble (health problem) that an agent reports. */
     public static final AttributeKey<String> AGENT_TROUBLE = AttributeKey.stringKey("murmur.agent.trouble");
 
-    /** Where the agent says that it is, `-` where it says nothing. */
+    /** The agent's configured zone, or `-` if it has none. */
     public static final AttributeKey<String> AGENT_ZONE = AttributeKey.stringKey("murmur.agent.zone");
 
-    /** What changed in an agent or in what it believes. */
+    /** What changed in an agent or in its view of the swarm. */
     public static final AttributeKey<String> CHANGE_TYPE = AttributeKey.stringKey("murmur.change.type");
 
-    /** What became of an agent's clock. */
+    /** What happened to an agent's clock. */
     public static final AttributeKey<String> CLOCK_CHANGE = AttributeKey.stringKey("murmur.clock.change");
 
-    /** What came of asking for a content. */
+    /** The outcome of fetching a large value. */
     public static final AttributeKey<String> CONTENT_FETCH_OUTCOME = AttributeKey.stringKey("murmur.content.fetch.outcome");
 
-    /** The hash of a value that travels apart from its key, in hexadecimal. */
+    /** The hash of a large value, which is fetched separately from its entry, in hexadecimal. */
     public static final AttributeKey<String> CONTENT_HASH = AttributeKey.stringKey("murmur.content.hash");
 
-    /** What came of counting the swarm. */
+    /** The outcome of counting the swarm. */
     public static final AttributeKey<String> COUNT_OUTCOME = AttributeKey.stringKey("murmur.count.outcome");
 
-    /** How a question of DNS was answered. */
+    /** The outcome of a DNS query. */
     public static final AttributeKey<String> DNS_OUTCOME = AttributeKey.stringKey("murmur.dns.outcome");
 
-    /** What an agent did or learnt in the election of a group. */
+    /** A step that an agent took or observed in a group's election. */
     public static final AttributeKey<String> ELECTION_STEP = AttributeKey.stringKey("murmur.election.step");
 
-    /** The number of the election; it has at most one leader. */
+    /** The election term. A term has at most one leader. */
     public static final AttributeKey<Long> ELECTION_TERM = AttributeKey.longKey("murmur.election.term");
 
-    /** The time from the entry's version to when it was applied, in seconds. */
+    /** The time from the entry's version timestamp until it was applied, in seconds. */
     public static final AttributeKey<Double> ENTRY_DELAY = AttributeKey.doubleKey("murmur.entry.delay");
 
-    /** The identifier of the agent that wrote the entry, 64 bits in hexadecimal. */
+    /** The ID of the agent that wrote the entry, 64 bits in hexadecimal. */
     public static final AttributeKey<String> ENTRY_OWNER_ID = AttributeKey.stringKey("murmur.entry.owner.id");
 
-    /** The version of the entry, a stamp of its owner's hybrid logical clock. */
+    /** The entry's version, a timestamp from its owner's hybrid logical clock. */
     public static final AttributeKey<Long> ENTRY_VERSION = AttributeKey.longKey("murmur.entry.version");
 
-    /** What the answer to a digest said. */
+    /** The result of comparing digests. */
     public static final AttributeKey<String> EXCHANGE_AGREEMENT = AttributeKey.stringKey("murmur.exchange.agreement");
 
-    /** The number of exchanges that the operation stands for. */
+    /** The number of exchanges that the span covers. */
     public static final AttributeKey<Long> EXCHANGE_COUNT = AttributeKey.longKey("murmur.exchange.count");
 
-    /** The number of the exchange, unique for the agent that opened it. */
+    /** The ID of the digest exchange, unique per initiating agent. */
     public static final AttributeKey<Long> EXCHANGE_ID = AttributeKey.longKey("murmur.exchange.id");
 
-    /** What came of an exchange that the agent opened. */
+    /** The outcome of a digest exchange that the agent initiated. */
     public static final AttributeKey<String> EXCHANGE_OUTCOME = AttributeKey.stringKey("murmur.exchange.outcome");
 
     /** The number of peers contacted in a gossip round. */
     public static final AttributeKey<Long> GOSSIP_CONTACT_COUNT = AttributeKey.longKey("murmur.gossip.contact.count");
 
-    /** The number of entries passed on in a gossip round. */
+    /** The number of entries forwarded in a gossip round. */
     public static final AttributeKey<Long> GOSSIP_ENTRY_COUNT = AttributeKey.longKey("murmur.gossip.entry.count");
 
-    /** The number of agents that an entry passed since its writer. */
+    /** The number of hops that an entry travelled from its writer. */
     public static final AttributeKey<Long> GOSSIP_HOP_COUNT = AttributeKey.longKey("murmur.gossip.hop.count");
 
-    /** The identifier of the group or unit, 64 bits in hexadecimal. */
+    /** The ID of the group or unit, 64 bits in hexadecimal. */
     public static final AttributeKey<String> GROUP_ID = AttributeKey.stringKey("murmur.group.id");
 
-    /** The level of the group in the tree: 0 for a group of agents, above it units. */
+    /** The group's level in the tree: 0 for a group of agents, higher for units. */
     public static final AttributeKey<Long> GROUP_LEVEL = AttributeKey.longKey("murmur.group.level");
 
-    /** The identifier of the group before, 64 bits in hexadecimal. */
+    /** The ID of the previous group, 64 bits in hexadecimal. */
     public static final AttributeKey<String> GROUP_PREVIOUS_ID = AttributeKey.stringKey("murmur.group.previous_id");
 
-    /** The number of members of the group. */
+    /** The number of members in the group. */
     public static final AttributeKey<Long> GROUP_SIZE = AttributeKey.longKey("murmur.group.size");
 
-    /** What became of a handler's command. */
+    /** The outcome of a handler's command. */
     public static final AttributeKey<String> HANDLER_OUTCOME = AttributeKey.stringKey("murmur.handler.outcome");
 
-    /** What an agent changed or learnt of the shape of the tree. */
+    /** A change to the tree's structure that an agent made or observed. */
     public static final AttributeKey<String> HIERARCHY_CHANGE = AttributeKey.stringKey("murmur.hierarchy.change");
 
-    /** Why a leader steps down. */
+    /** Why a leader stepped down. */
     public static final AttributeKey<String> LEADER_RESIGNATION_REASON = AttributeKey.stringKey("murmur.leader.resignation.reason");
 
-    /** What is wrong with the ledger at an agent. */
+    /** The kind of trouble (health problem) that an agent reports for the ledger. */
     public static final AttributeKey<String> LEDGER_CAUSE = AttributeKey.stringKey("murmur.ledger.cause");
 
-    /** The place of an entry in the log of a shard. */
+    /** The index of an entry in a shard's Raft log. */
     public static final AttributeKey<Long> LEDGER_INDEX = AttributeKey.longKey("murmur.ledger.index");
 
-    /** The number of a shard of the ledger, from 0 to 63. */
+    /** The number of a ledger shard, from 0 to 63. */
     public static final AttributeKey<Long> LEDGER_SHARD = AttributeKey.longKey("murmur.ledger.shard");
 
-    /** What was believed of a member before. */
+    /** A member's state before the change. */
     public static final AttributeKey<String> MEMBER_PREVIOUS_STATE = AttributeKey.stringKey("murmur.member.previous_state");
 
-    /** What is believed of a member. */
+    /** A member's state, as seen by this agent. */
     public static final AttributeKey<String> MEMBER_STATE = AttributeKey.stringKey("murmur.member.state");
 
-    /** What part of the hierarchy a message belongs to. */
+    /** The part of the tree protocol that a message belongs to. */
     public static final AttributeKey<String> MESSAGE_FAMILY = AttributeKey.stringKey("murmur.message.family");
 
-    /** What an agent did to bring updates along the tree. */
+    /** The agent's action in multicasting updates through the tree. */
     public static final AttributeKey<String> MULTICAST_STEP = AttributeKey.stringKey("murmur.multicast.step");
 
-    /** The number of agents that make a pattern. */
+    /** The number of agents involved in a pattern. */
     public static final AttributeKey<Long> PATTERN_AGENTS = AttributeKey.longKey("murmur.pattern.agents");
 
-    /** What the agents of a swarm do together. */
+    /** The kind of collective behaviour detected in the swarm. */
     public static final AttributeKey<String> PATTERN_KIND = AttributeKey.stringKey("murmur.pattern.kind");
 
-    /** The name of the agents' keys that a pattern is about. */
+    /** The name of the per-agent keys in which the pattern was detected. */
     public static final AttributeKey<String> PATTERN_SUBJECT = AttributeKey.stringKey("murmur.pattern.subject");
 
-    /** The identifier of the other agent, 64 bits in hexadecimal. */
+    /** The peer's ID, 64 bits in hexadecimal. */
     public static final AttributeKey<String> PEER_ID = AttributeKey.stringKey("murmur.peer.id");
 
-    /** The name of the other agent, for humans. */
+    /** The peer's human-readable name. */
     public static final AttributeKey<String> PEER_NAME = AttributeKey.stringKey("murmur.peer.name");
 
-    /** Where the other agent says that it is, `-` where it says nothing. */
+    /** The peer's zone, or `-` if it has none. */
     public static final AttributeKey<String> PEER_ZONE = AttributeKey.stringKey("murmur.peer.zone");
 
-    /** How a probe of the failure detector ended. */
+    /** The outcome of a failure detector probe. */
     public static final AttributeKey<String> PROBE_OUTCOME = AttributeKey.stringKey("murmur.probe.outcome");
 
-    /** The identifier of the question, the hash of its text, in hexadecimal. */
+    /** The question's ID, which is the hash of its text, in hexadecimal. */
     public static final AttributeKey<String> QUESTION_ID = AttributeKey.stringKey("murmur.question.id");
 
-    /** How a question ended. */
+    /** The result of a question. */
     public static final AttributeKey<String> QUESTION_OUTCOME = AttributeKey.stringKey("murmur.question.outcome");
 
-    /** What an open question waits for. */
+    /** The state of an open question. */
     public static final AttributeKey<String> QUESTION_STATE = AttributeKey.stringKey("murmur.question.state");
 
-    /** What the last check of a service found. */
+    /** The result of a service's last health check. */
     public static final AttributeKey<String> SERVICE_HEALTH = AttributeKey.stringKey("murmur.service.health");
 
-    /** What came of a received entry. */
+    /** The outcome of merging a received entry. */
     public static final AttributeKey<String> STATE_MERGE_OUTCOME = AttributeKey.stringKey("murmur.state.merge.outcome");
 
-    /** The number of tombstones dropped in one collection. */
+    /** The number of tombstones removed in one collection. */
     public static final AttributeKey<Long> STATE_TOMBSTONE_COUNT = AttributeKey.longKey("murmur.state.tombstone.count");
 
     /** The name of the swarm that the agent belongs to. */
     public static final AttributeKey<String> SWARM_NAME = AttributeKey.stringKey("murmur.swarm.name");
 
-    /** What became of a trace context that came with an entry or with a write. */
+    /** How the agent handled a trace context that arrived with an entry or a write. */
     public static final AttributeKey<String> TRACE_CONTEXT_OUTCOME = AttributeKey.stringKey("murmur.trace.context.outcome");
 
-    /** Whether another agent speaks with the agent's key. */
+    /** Whether another agent has this agent's identity key. */
     public static final AttributeKey<String> TWIN_STATE = AttributeKey.stringKey("murmur.twin.state");
 
     /** OpenTelemetry's {@code network.io.direction}. */
@@ -309,9 +309,9 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code jvm.memory.type}. */
     public enum JvmMemoryType {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         HEAP("heap"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         NON_HEAP("non_heap");
 
         private final String value;
@@ -320,7 +320,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -328,17 +328,17 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code jvm.thread.state}. */
     public enum JvmThreadState {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         BLOCKED("blocked"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         NEW("new"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         RUNNABLE("runnable"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         TERMINATED("terminated"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         TIMED_WAITING("timed_waiting"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         WAITING("waiting");
 
         private final String value;
@@ -347,25 +347,25 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** The stage of the agent's life. */
+    /** The agent's lifecycle state. */
     public enum AgentState {
-        /** Made and not yet started. */
+        /** Created but not started. */
         NEW("new"),
-        /** Asking seeds for the swarm. */
+        /** Contacting its seeds. */
         JOINING("joining"),
-        /** A member. */
+        /** A member of the swarm. */
         READY("ready"),
-        /** Silent, since an older agent speaks with its key. */
+        /** Not gossiping, because an older agent has the same identity. */
         SILENT("silent"),
-        /** Telling the others that it goes. */
+        /** Announcing that it is leaving. */
         LEAVING("leaving"),
-        /** Gone. */
+        /** No longer a member. */
         LEFT("left");
 
         private final String value;
@@ -374,29 +374,29 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What is wrong with a running agent. */
+    /** The kind of trouble (health problem) that an agent reports. */
     public enum AgentTrouble {
-        /** What the agent holds does not reach its disk. */
+        /** The agent cannot persist its state. */
         STORE("store"),
-        /** The agent's clock and the clocks of the other members differ too much. */
+        /** The agent's clock is too far from those of other members. */
         CLOCK("clock"),
-        /** Another agent speaks with this agent's key. */
+        /** Another agent has the same identity key. */
         IDENTITY("identity"),
-        /** The agent's memory is nearly used up. */
+        /** The agent is nearly out of memory. */
         MEMORY("memory"),
-        /** Datagrams arrive that none of the agent's keys opens. */
+        /** The agent receives datagrams that none of its keys can decrypt. */
         KEY("key"),
-        /** No seed of the agent has answered yet, or the agent reaches its seeds from another address than others are told. */
+        /** No seed has responded yet, or the agent reaches its seeds from an address other than the one it advertises. */
         SEEDS("seeds"),
-        /** The receiver of the agent's signals does not take them. */
+        /** The telemetry receiver does not accept the agent's exports. */
         TELEMETRY("telemetry"),
-        /** The file of tokens, the certificate or the record of changes of the agent's API has a fault. */
+        /** The API's token file, certificate or audit log has a problem. */
         API("api"),
         /** The voters cannot decide. Reported once the agent knows of voters. */
         QUORUM("quorum");
@@ -407,55 +407,55 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What changed in an agent or in what it believes. */
+    /** What changed in an agent or in its view of the swarm. */
     public enum ChangeType {
-        /** The stage of its life. */
+        /** Its lifecycle state changed. */
         LIFECYCLE("lifecycle"),
-        /** What is believed of a member. */
+        /** A member's state changed. */
         MEMBER("member"),
-        /** A member was forgotten. */
+        /** A member was removed from the roster. */
         REMOVAL("removal"),
-        /** Its incarnation, to refute a claim. */
+        /** It incremented its incarnation to refute a suspicion. */
         REFUTATION("refutation"),
-        /** Whether another agent speaks with its key. */
+        /** A duplicate identity appeared or disappeared. */
         IDENTITY("identity"),
-        /** How slow it finds itself. */
+        /** Its local health score changed. */
         AWARENESS("awareness"),
-        /** Tombstones were dropped. */
+        /** Tombstones were collected. */
         COLLECTION("collection"),
-        /** It leads a group no more. */
+        /** It stepped down as the leader of a group. */
         LEADERSHIP("leadership"),
-        /** The group it is a member of. */
+        /** It moved to another group. */
         REGROUPING("regrouping"),
-        /** A group that it leads, in two. */
+        /** It split a group that it leads. */
         DIVISION("division"),
-        /** A group that it leads, into another. */
+        /** It merged a group that it leads into another. */
         MERGER("merger"),
-        /** A group of the unit that it leads fell silent. */
+        /** A group in the unit that it leads timed out. */
         LOSS("loss"),
-        /** It gave up a unit that finds no leader. */
+        /** It abandoned a unit that cannot elect a leader. */
         ABANDONMENT("abandonment"),
-        /** It asks whether it could lead a group, or stands. */
+        /** It started a pre-vote or became a candidate. */
         CANDIDACY("candidacy"),
-        /** It gave its vote. */
+        /** It granted its vote. */
         VOTE("vote"),
-        /** It acts as leader of a group. */
+        /** It acquired the leader lease of a group. */
         LEASE("lease"),
-        /** It learnt who leads a group. */
+        /** It learned of a group's leader. */
         FOLLOWING("following"),
-        /** The members that count in a group. */
+        /** The voting members of a group changed. */
         CONFIGURATION("configuration"),
-        /** A group of the unit that it leads came, or has new nodes. */
+        /** A group joined the unit that it leads, or has new nodes. */
         LISTING("listing"),
-        /** It sent a joining agent elsewhere. */
+        /** It redirected a joining agent. */
         REFERRAL("referral"),
-        /** Its machine's clock, or how that compares with others. */
+        /** Its system clock, or the skew from other members, changed. */
         CLOCK("clock");
 
         private final String value;
@@ -464,21 +464,21 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What became of an agent's clock. */
+    /** What happened to an agent's clock. */
     public enum ClockChange {
-        /** The machine slept. */
+        /** The machine was suspended. */
         SLEPT("slept"),
-        /** Somebody set the machine's clock. */
+        /** The system clock was stepped. */
         SET("set"),
-        /** It differs too much from those of the other members. */
+        /** The skew from other members exceeds the limit. */
         DIFFERS("differs"),
-        /** It is near those of the other members again. */
+        /** The skew is within the limit again. */
         AGREES("agrees");
 
         private final String value;
@@ -487,17 +487,17 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What came of asking for a content. */
+    /** The outcome of fetching a large value. */
     public enum ContentFetchOutcome {
-        /** It is here and matches its hash. */
+        /** The value was received and matches its hash. */
         FETCHED("fetched"),
-        /** Nobody gave it. */
+        /** No peer returned it. */
         MISSING("missing");
 
         private final String value;
@@ -506,19 +506,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What came of counting the swarm. */
+    /** The outcome of counting the swarm. */
     public enum CountOutcome {
-        /** It is known of all. */
+        /** The count covers the entire swarm. */
         WHOLE("whole"),
-        /** It is known of a part. */
+        /** The count covers part of the swarm. */
         PARTIAL("partial"),
-        /** Nobody who leads answered. */
+        /** No leader responded. */
         UNANSWERED("unanswered");
 
         private final String value;
@@ -527,19 +527,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** How a question of DNS was answered. */
+    /** The outcome of a DNS query. */
     public enum DnsOutcome {
-        /** With at least one record. */
+        /** The response has at least one record. */
         FOUND("found"),
-        /** There is no such name, or no such record. */
+        /** The name or record does not exist. */
         EMPTY("empty"),
-        /** The question is malformed, or not for this server. */
+        /** The query is malformed or not for this server. */
         REFUSED("refused");
 
         private final String value;
@@ -548,33 +548,33 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What an agent did or learnt in the election of a group. */
+    /** A step that an agent took or observed in a group's election. */
     public enum ElectionStep {
-        /** It asks whether it could win. */
+        /** It started a pre-vote. */
         ASKED("asked"),
-        /** It stands. */
+        /** It became a candidate. */
         STOOD("stood"),
         /** It won the term. */
         WON("won"),
-        /** It acts as leader. */
+        /** It acquired the leader lease. */
         LEASE_BEGAN("lease_began"),
-        /** It leads no more. */
+        /** It stepped down. */
         STEPPED_DOWN("stepped_down"),
-        /** It named its successor. */
+        /** It transferred leadership. */
         HANDED_OVER("handed_over"),
-        /** It learnt who leads. */
+        /** It learned of the leader. */
         FOLLOWED("followed"),
-        /** It gave its vote. */
+        /** It granted its vote. */
         VOTED("voted"),
-        /** Another configuration holds. */
+        /** A new configuration took effect. */
         CONFIGURED("configured"),
-        /** A configuration is without it. */
+        /** It was removed from the configuration. */
         REMOVED("removed");
 
         private final String value;
@@ -583,15 +583,15 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What the answer to a digest said. */
+    /** The result of comparing digests. */
     public enum ExchangeAgreement {
-        /** Both agents hold the same state. */
+        /** Both agents have the same state. */
         SAME("same"),
         /** Their states differ. */
         DIFFERENT("different");
@@ -602,19 +602,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What came of an exchange that the agent opened. */
+    /** The outcome of a digest exchange that the agent initiated. */
     public enum ExchangeOutcome {
-        /** Both agents hold the same state. */
+        /** Both agents have the same state. */
         SAME("same"),
         /** Their states differ. */
         DIFFERENT("different"),
-        /** The peer did not answer before the next round. */
+        /** The peer did not respond before the next round. */
         UNANSWERED("unanswered");
 
         private final String value;
@@ -623,19 +623,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What became of a handler's command. */
+    /** The outcome of a handler's command. */
     public enum HandlerOutcome {
-        /** It ended with code 0. */
+        /** It exited with code 0. */
         SUCCEEDED("succeeded"),
-        /** It did not start, took too long, or ended with another code. */
+        /** It failed to start, timed out or exited with another code. */
         FAILED("failed"),
-        /** It was not run, because too many waited. */
+        /** It was not run, because the queue was full. */
         DROPPED("dropped");
 
         private final String value;
@@ -644,29 +644,29 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What an agent changed or learnt of the shape of the tree. */
+    /** A change to the tree's structure that an agent made or observed. */
     public enum HierarchyChange {
-        /** It is a member of another group. */
+        /** It moved to another group. */
         REGROUPING("regrouping"),
-        /** It divided the group that it leads. */
+        /** It split the group that it leads. */
         DIVISION("division"),
-        /** It had the group that it leads join another. */
+        /** It merged the group that it leads into another. */
         MERGER("merger"),
-        /** A group came to the unit that it leads. */
+        /** A group joined the unit that it leads. */
         LISTING("listing"),
-        /** A group of that unit has new nodes. */
+        /** A group in that unit has new nodes. */
         UPDATE("update"),
-        /** A group of that unit fell silent. */
+        /** A group in that unit timed out. */
         LOSS("loss"),
-        /** It gave up the unit above, which finds no leader. */
+        /** It abandoned its parent unit, which cannot elect a leader. */
         ABANDONMENT("abandonment"),
-        /** It sent a joining agent elsewhere. */
+        /** It redirected a joining agent. */
         REFERRAL("referral");
 
         private final String value;
@@ -675,19 +675,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** Why a leader steps down. */
+    /** Why a leader stepped down. */
     public enum LeaderResignationReason {
-        /** No majority answered in time. */
+        /** Its lease expired, because no majority responded in time. */
         LEASE_ENDED("lease_ended"),
-        /** Another is in a higher term. */
+        /** It saw a higher term. */
         HIGHER_TERM("higher_term"),
-        /** It handed over. */
+        /** It transferred leadership. */
         HANDED_OVER("handed_over"),
         /** It left. */
         LEFT("left");
@@ -698,25 +698,25 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What is wrong with the ledger at an agent. */
+    /** The kind of trouble (health problem) that an agent reports for the ledger. */
     public enum LedgerCause {
-        /** The agent knows no ledger yet. */
+        /** The agent has not founded (bootstrapped) or discovered a ledger yet. */
         NOT_FOUNDED("not_founded"),
-        /** An agent of the swarm belongs to another ledger. */
+        /** An agent in the swarm belongs to a different ledger. */
         OTHER_LEDGER("other_ledger"),
         /** A shard has no leader that the agent can reach. */
         NO_LEADER("no_leader"),
-        /** A member of a shard does not answer its leader, or stays behind. */
+        /** A member of a shard does not respond to its leader, or is lagging. */
         DEGRADED("degraded"),
-        /** A replica cannot write to its disk, or has damaged files. */
+        /** A replica cannot write to its disk, or has corrupt files. */
         STORAGE("storage"),
-        /** A shard holds nine tenths of what it may, or outgrows the heap. */
+        /** A shard is at 90 % of its size limit, or is outgrowing the heap. */
         NEARLY_FULL("nearly_full");
 
         private final String value;
@@ -725,19 +725,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What was believed of a member before. */
+    /** A member's state before the change. */
     public enum MemberPreviousState {
-        /** It ran. */
+        /** It was running. */
         ALIVE("alive"),
-        /** It might have died. */
+        /** It was suspected to have failed. */
         SUSPECT("suspect"),
-        /** It was dead. */
+        /** It had been declared dead. */
         DEAD("dead"),
         /** It had left. */
         LEFT("left");
@@ -748,21 +748,21 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What is believed of a member. */
+    /** A member's state, as seen by this agent. */
     public enum MemberState {
-        /** It runs. */
+        /** It is running. */
         ALIVE("alive"),
-        /** It may have died. */
+        /** It is suspected to have failed. */
         SUSPECT("suspect"),
-        /** It died. */
+        /** It was declared dead. */
         DEAD("dead"),
-        /** It left by itself. */
+        /** It left gracefully. */
         LEFT("left");
 
         private final String value;
@@ -771,19 +771,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What part of the hierarchy a message belongs to. */
+    /** The part of the tree protocol that a message belongs to. */
     public enum MessageFamily {
-        /** The election of a leader. */
+        /** Leader election. */
         ELECTION("election"),
-        /** Updates along the tree. */
+        /** Multicast of updates. */
         MULTICAST("multicast"),
-        /** The shape of the tree. */
+        /** Maintenance of the tree's structure. */
         TREE("tree");
 
         private final String value;
@@ -792,19 +792,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What an agent did to bring updates along the tree. */
+    /** The agent's action in multicasting updates through the tree. */
     public enum MulticastStep {
-        /** It took jobs, to carry them on. */
+        /** It accepted jobs to forward. */
         CARRIED("carried"),
-        /** It offered entries to some of its group. */
+        /** It announced entries to some members of its group. */
         ANNOUNCED("announced"),
-        /** It gave up a job that nobody answered. */
+        /** It abandoned a job that was never acknowledged. */
         ABANDONED("abandoned");
 
         private final String value;
@@ -813,25 +813,25 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What the agents of a swarm do together. */
+    /** The kind of collective behaviour detected in the swarm. */
     public enum PatternKind {
-        /** The same agents write at the same moments, again and again. */
+        /** The same agents repeatedly write at the same time. */
         LOCKSTEP("lockstep"),
-        /** Members die one after the other. */
+        /** Members fail one after another. */
         CASCADE("cascade"),
-        /** Agents that differed came to agree. */
+        /** Agents with different values converged on one. */
         CONVERGENCE("convergence"),
-        /** Agents that agreed hold two opinions now. */
+        /** Agents that agreed are split between two values. */
         SPLIT("split"),
-        /** The numbers of one agent are far from those of the others. */
+        /** One agent's values are outliers. */
         ANOMALY("anomaly"),
-        /** Most agents moved to one opinion within seconds. */
+        /** Most agents switched to the same value within seconds. */
         HERDING("herding");
 
         private final String value;
@@ -840,19 +840,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** How a probe of the failure detector ended. */
+    /** The outcome of a failure detector probe. */
     public enum ProbeOutcome {
-        /** The target answered. */
+        /** The target responded. */
         DIRECT("direct"),
-        /** The target answered a relay. */
+        /** The target responded through a relay. */
         INDIRECT("indirect"),
-        /** Nobody answered. */
+        /** The target did not respond. */
         FAILED("failed");
 
         private final String value;
@@ -861,19 +861,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** How a question ended. */
+    /** The result of a question. */
     public enum QuestionOutcome {
-        /** Voters with a quorum chose the same. */
+        /** A quorum of voters made the same choice. */
         DECIDED("decided"),
-        /** Its end came before any choice had a quorum. */
+        /** The deadline passed before any choice had a quorum. */
         NO_QUORUM("no_quorum"),
-        /** Its author took it back. */
+        /** Its author cancelled it. */
         CANCELLED("cancelled");
 
         private final String value;
@@ -882,17 +882,17 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What an open question waits for. */
+    /** The state of an open question. */
     public enum QuestionState {
-        /** Voters answer it. */
+        /** Voters are casting their ballots. */
         ANSWERING("answering"),
-        /** The voters agree on its result, since a quorum has chosen the same or its end is past. */
+        /** A quorum has made the same choice or the deadline has passed, and the voters are agreeing on the result. */
         DUE("due");
 
         private final String value;
@@ -901,17 +901,17 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What the last check of a service found. */
+    /** The result of a service's last health check. */
     public enum ServiceHealth {
-        /** Lookups find the service. */
+        /** The service is returned by lookups. */
         HEALTHY("healthy"),
-        /** The check failed, or has not ended yet. */
+        /** The check failed or has not completed yet. */
         UNHEALTHY("unhealthy");
 
         private final String value;
@@ -920,31 +920,31 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What came of a received entry. */
+    /** The outcome of merging a received entry. */
     public enum StateMergeOutcome {
         /** It was merged into the state. */
         APPLIED("applied"),
-        /** It is held already. */
+        /** The agent already has it. */
         DUPLICATE("duplicate"),
-        /** A later one is held. */
+        /** The agent has a newer version. */
         STALE("stale"),
-        /** It counts as deleted. */
+        /** It is behind the watermark, so it counts as deleted. */
         BEHIND_WATERMARK("behind_watermark"),
         /** Its version is too far in the future. */
         AHEAD_OF_TIME("ahead_of_time"),
-        /** Its seal is not its owner's. */
+        /** Its seal (signature) is not its owner's. */
         FORGED("forged"),
-        /** Its key or value is longer than the limits. */
+        /** Its key or value exceeds the size limit. */
         TOO_LARGE("too_large"),
-        /** A bound of the state leaves no room for it. */
+        /** The state has reached a capacity limit. */
         FULL("full"),
-        /** It is of a scope that does not reach this agent from its sender. */
+        /** Its scope does not extend from the sender to this agent. */
         OUT_OF_SCOPE("out_of_scope");
 
         private final String value;
@@ -953,19 +953,19 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** What became of a trace context that came with an entry or with a write. */
+    /** How the agent handled a trace context that arrived with an entry or a write. */
     public enum TraceContextOutcome {
-        /** Its trace was continued. */
+        /** The trace was continued. */
         FOLLOWED("followed"),
-        /** It is not of the share of traces that the agent follows. */
+        /** The trace was not sampled. */
         NOT_PICKED("not_picked"),
-        /** The agent had followed as many as it may at that time. */
+        /** The agent had reached its rate limit for traces. */
         LIMITED("limited");
 
         private final String value;
@@ -974,17 +974,17 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** Whether another agent speaks with the agent's key. */
+    /** Whether another agent has this agent's identity key. */
     public enum TwinState {
-        /** One answered. */
+        /** A duplicate responded. */
         NOTICED("noticed"),
-        /** It answers no more. */
+        /** The duplicate stopped responding. */
         GONE("gone");
 
         private final String value;
@@ -993,7 +993,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1001,9 +1001,9 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code network.io.direction}. */
     public enum NetworkIoDirection {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         RECEIVE("receive"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         TRANSMIT("transmit");
 
         private final String value;
@@ -1012,7 +1012,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1020,15 +1020,15 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code network.transport}. */
     public enum NetworkTransport {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         PIPE("pipe"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         QUIC("quic"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         TCP("tcp"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         UDP("udp"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         UNIX("unix");
 
         private final String value;
@@ -1037,7 +1037,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1045,37 +1045,37 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code otel.component.type}. */
     public enum OtelComponentType {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         BATCHING_LOG_PROCESSOR("batching_log_processor"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         BATCHING_SPAN_PROCESSOR("batching_span_processor"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_GRPC_LOG_EXPORTER("otlp_grpc_log_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_GRPC_METRIC_EXPORTER("otlp_grpc_metric_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_GRPC_SPAN_EXPORTER("otlp_grpc_span_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_HTTP_JSON_LOG_EXPORTER("otlp_http_json_log_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_HTTP_JSON_METRIC_EXPORTER("otlp_http_json_metric_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_HTTP_JSON_SPAN_EXPORTER("otlp_http_json_span_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_HTTP_LOG_EXPORTER("otlp_http_log_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_HTTP_METRIC_EXPORTER("otlp_http_metric_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         OTLP_HTTP_SPAN_EXPORTER("otlp_http_span_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         PERIODIC_METRIC_READER("periodic_metric_reader"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         PROMETHEUS_HTTP_TEXT_METRIC_EXPORTER("prometheus_http_text_metric_exporter"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         SIMPLE_LOG_PROCESSOR("simple_log_processor"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         SIMPLE_SPAN_PROCESSOR("simple_span_processor"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         ZIPKIN_HTTP_SPAN_EXPORTER("zipkin_http_span_exporter");
 
         private final String value;
@@ -1084,7 +1084,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1092,11 +1092,11 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code otel.span.parent.origin}. */
     public enum OtelSpanParentOrigin {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         LOCAL("local"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         NONE("none"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         REMOTE("remote");
 
         private final String value;
@@ -1105,7 +1105,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1113,11 +1113,11 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code otel.span.sampling_result}. */
     public enum OtelSpanSamplingResult {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         DROP("DROP"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         RECORD_AND_SAMPLE("RECORD_AND_SAMPLE"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         RECORD_ONLY("RECORD_ONLY");
 
         private final String value;
@@ -1126,7 +1126,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1134,13 +1134,13 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code service.criticality}. */
     public enum ServiceCriticality {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         CRITICAL("critical"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         HIGH("high"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         LOW("low"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         MEDIUM("medium");
 
         private final String value;
@@ -1149,7 +1149,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1157,31 +1157,31 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code telemetry.sdk.language}. */
     public enum TelemetrySdkLanguage {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         CPP("cpp"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         DOTNET("dotnet"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         ERLANG("erlang"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         GO("go"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         JAVA("java"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         KOTLIN("kotlin"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         NODEJS("nodejs"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         PHP("php"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         PYTHON("python"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         RUBY("ruby"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         RUST("rust"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         SWIFT("swift"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         WEBJS("webjs");
 
         private final String value;
@@ -1190,7 +1190,7 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
@@ -1198,9 +1198,9 @@ public final class MurmurAttributes {
 
     /** OpenTelemetry's {@code user_agent.synthetic.type}. */
     public enum UserAgentSyntheticType {
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         BOT("bot"),
-        /** As upstream has it. */
+        /** Defined by OpenTelemetry. */
         TEST("test");
 
         private final String value;
@@ -1209,13 +1209,13 @@ public final class MurmurAttributes {
             this.value = value;
         }
 
-        /** As it is told. */
+        /** Returns the exported value. */
         public String value() {
             return value;
         }
     }
 
-    /** The attributes as they are declared. */
+    /** The attribute declarations. */
     static final class Declared {
         static final Attribute CLIENT_ADDRESS = new Attribute(MurmurAttributes.CLIENT_ADDRESS, List.of(), Stability.STABLE);
         static final Attribute CLIENT_PORT = new Attribute(MurmurAttributes.CLIENT_PORT, List.of(), Stability.STABLE);

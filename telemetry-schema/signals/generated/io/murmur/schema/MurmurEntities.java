@@ -4,7 +4,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import java.util.List;
 
-/** All entities, and the attributes that a resource has of each. Generated from the registry: change that. */
+/** Entities and their resource attributes. Generated from the registry; do not edit. */
 public final class MurmurEntities {
     /** An agent of the swarm. */
     public static final Entity AGENT = new Entity(
@@ -42,25 +42,25 @@ public final class MurmurEntities {
 
     private MurmurEntities() {}
 
-    /** An agent of the swarm. The attributes of its resource, to which its description can be added. */
+    /** An agent of the swarm. Returns its required resource attributes; the caller may add descriptive ones. */
     public static AttributesBuilder agent(String agentId) {
         return Attributes.builder()
                 .put(MurmurAttributes.AGENT_ID, agentId);
     }
 
-    /** A logical unit of an application or system that performs a specific function. The attributes of its resource, to which its description can be added. */
+    /** A logical unit of an application or system that performs a specific function. Returns its required resource attributes; the caller may add descriptive ones. */
     public static AttributesBuilder service(String serviceName) {
         return Attributes.builder()
                 .put(MurmurAttributes.SERVICE_NAME, serviceName);
     }
 
-    /** A unique instance of a logical service. The attributes of its resource, to which its description can be added. */
+    /** A unique instance of a logical service. Returns its required resource attributes; the caller may add descriptive ones. */
     public static AttributesBuilder serviceInstance(String serviceInstanceId) {
         return Attributes.builder()
                 .put(MurmurAttributes.SERVICE_INSTANCE_ID, serviceInstanceId);
     }
 
-    /** The telemetry SDK used to capture data recorded by the instrumentation libraries. The attributes of its resource, to which its description can be added. */
+    /** The telemetry SDK used to capture data recorded by the instrumentation libraries. Returns its required resource attributes; the caller may add descriptive ones. */
     public static AttributesBuilder telemetrySdk(MurmurAttributes.TelemetrySdkLanguage telemetrySdkLanguage, String telemetrySdkName, String telemetrySdkVersion) {
         return Attributes.builder()
                 .put(MurmurAttributes.TELEMETRY_SDK_LANGUAGE, telemetrySdkLanguage.value())

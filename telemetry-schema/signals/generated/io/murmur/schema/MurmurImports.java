@@ -3,7 +3,7 @@ package io.murmur.schema;
 import io.opentelemetry.api.common.AttributeKey;
 import java.util.List;
 
-/** The attributes of OpenTelemetry's own that may be told beside ours. Generated from the registry: change that. */
+/** Attributes imported from OpenTelemetry. Generated from the registry; do not edit. */
 final class MurmurImports {
     static final List<Attribute> ALL = List.of(
             new Attribute(AttributeKey.stringKey("client.address"), List.of(), Stability.STABLE),

@@ -12,7 +12,7 @@ import io.opentelemetry.api.metrics.Meter;
 import java.util.List;
 import java.util.Map;
 
-/** All metrics, and builders of their instruments. Generated from the registry: change that. */
+/** All metrics, and builders of their instruments. Generated from the registry; do not edit. */
 public final class MurmurMetrics {
     /** Duration of HTTP server requests. */
     public static final Signal.Metric HTTP_SERVER_REQUEST_DURATION = new Signal.Metric(
@@ -157,189 +157,189 @@ public final class MurmurMetrics {
             List.of(),
             List.of(new Use(MurmurAttributes.Declared.JVM_THREAD_DAEMON, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_THREAD_STATE, Requirement.RECOMMENDED)));
 
-    /** Number of changes in how slow the agent finds itself. */
+    /** Number of changes of the agent's local health score. */
     public static final Signal.Metric AGENT_AWARENESS_CHANGES = new Signal.Metric(
             "murmur.agent.awareness.changes",
             Instrument.COUNTER,
             false,
             "{change}",
-            "Number of changes in how slow the agent finds itself.",
+            "Number of changes of the agent's local health score.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** How slow the agent finds itself, 0 being healthy. */
+    /** The agent's local health score; 0 is healthy, higher is slower. */
     public static final Signal.Metric AGENT_AWARENESS_SCORE = new Signal.Metric(
             "murmur.agent.awareness.score",
             Instrument.GAUGE,
             false,
             "{step}",
-            "How slow the agent finds itself, 0 being healthy.",
+            "The agent's local health score; 0 is healthy, higher is slower.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of changes of the stage of the agent's life. */
+    /** Number of changes of the agent's lifecycle state. */
     public static final Signal.Metric AGENT_TRANSITIONS = new Signal.Metric(
             "murmur.agent.transitions",
             Instrument.COUNTER,
             false,
             "{transition}",
-            "Number of changes of the stage of the agent's life.",
+            "Number of changes of the agent's lifecycle state.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.AGENT_STATE, Requirement.REQUIRED)));
 
-    /** Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start. */
+    /** Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup. */
     public static final Signal.Metric AGENT_TROUBLES = new Signal.Metric(
             "murmur.agent.troubles",
             Instrument.GAUGE,
             false,
             "{trouble}",
-            "Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start.",
+            "Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.AGENT_TROUBLE, Requirement.REQUIRED)));
 
-    /** Number of times that another agent was noticed to speak with the agent's key. */
+    /** Number of times the agent detected another agent with its identity key. */
     public static final Signal.Metric AGENT_TWINS = new Signal.Metric(
             "murmur.agent.twins",
             Instrument.COUNTER,
             false,
             "{agent}",
-            "Number of times that another agent was noticed to speak with the agent's key.",
+            "Number of times the agent detected another agent with its identity key.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Whether the agent is a voter, 1, or not, 0. */
+    /** Whether the agent is a voter, as 1 or 0. */
     public static final Signal.Metric AGENT_VOTER = new Signal.Metric(
             "murmur.agent.voter",
             Instrument.GAUGE,
             false,
             "{voter}",
-            "Whether the agent is a voter, 1, or not, 0.",
+            "Whether the agent is a voter, as 1 or 0.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again. */
+    /** Number of clock events: the machine was suspended, the clock was stepped, or the skew left or re-entered its limit. */
     public static final Signal.Metric CLOCK_CHANGES = new Signal.Metric(
             "murmur.clock.changes",
             Instrument.COUNTER,
             false,
             "{change}",
-            "Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again.",
+            "Number of clock events: the machine was suspended, the clock was stepped, or the skew left or re-entered its limit.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.CLOCK_CHANGE, Requirement.REQUIRED)));
 
-    /** How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them. */
+    /** Clock skew from the other members, positive if the agent is ahead; 0 while the skew is within the limit. */
     public static final Signal.Metric CLOCK_DIFFERENCE = new Signal.Metric(
             "murmur.clock.difference",
             Instrument.GAUGE,
             true,
             "s",
-            "How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them.",
+            "Clock skew from the other members, positive if the agent is ahead; 0 while the skew is within the limit.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of contents that the agent asked for and received or gave up on. */
+    /** Number of finished fetches of large values, successful or not. */
     public static final Signal.Metric CONTENT_FETCHES = new Signal.Metric(
             "murmur.content.fetches",
             Instrument.COUNTER,
             false,
             "{content}",
-            "Number of contents that the agent asked for and received or gave up on.",
+            "Number of finished fetches of large values, successful or not.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.CONTENT_FETCH_OUTCOME, Requirement.REQUIRED)));
 
-    /** Bytes of the contents fetched. */
+    /** Total size of the large values fetched. */
     public static final Signal.Metric CONTENT_IO = new Signal.Metric(
             "murmur.content.io",
             Instrument.COUNTER,
             false,
             "By",
-            "Bytes of the contents fetched.",
+            "Total size of the large values fetched.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of times that a voter was found to have signed two things that exclude each other. */
+    /** Number of equivocations detected, in which a voter signed two conflicting messages. */
     public static final Signal.Metric DECISION_CONTRADICTIONS = new Signal.Metric(
             "murmur.decision.contradictions",
             Instrument.COUNTER,
             false,
             "{contradiction}",
-            "Number of times that a voter was found to have signed two things that exclude each other.",
+            "Number of equivocations detected, in which a voter signed two conflicting messages.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Duration of the agreements on a block of results, from the voter's first step. */
+    /** Duration of consensus on a block of results, from the voter's first step. */
     public static final Signal.Metric DECISION_DURATION = new Signal.Metric(
             "murmur.decision.duration",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Duration of the agreements on a block of results, from the voter's first step.",
+            "Duration of consensus on a block of results, from the voter's first step.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of rounds in which the voters did not agree, as far as the agent took part. */
+    /** Number of consensus rounds that the agent took part in and that ended without agreement. */
     public static final Signal.Metric DECISION_FAILED_ROUNDS = new Signal.Metric(
             "murmur.decision.failed_rounds",
             Instrument.COUNTER,
             false,
             "{round}",
-            "Number of rounds in which the voters did not agree, as far as the agent took part.",
+            "Number of consensus rounds that the agent took part in and that ended without agreement.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of received messages about decisions that changed nothing. */
+    /** Number of received voting messages that were rejected or ignored. */
     public static final Signal.Metric DECISION_REFUSALS = new Signal.Metric(
             "murmur.decision.refusals",
             Instrument.COUNTER,
             false,
             "{message}",
-            "Number of received messages about decisions that changed nothing.",
+            "Number of received voting messages that were rejected or ignored.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED)));
 
-    /** Number of questions of DNS that the agent answered; only told if `dns.bind` is set. */
+    /** Number of DNS queries that the agent responded to. Reported only if `dns.bind` is set. */
     public static final Signal.Metric DNS_ANSWERS = new Signal.Metric(
             "murmur.dns.answers",
             Instrument.COUNTER,
             false,
             "{answer}",
-            "Number of questions of DNS that the agent answered; only told if `dns.bind` is set.",
+            "Number of DNS queries that the agent responded to. Reported only if `dns.bind` is set.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.DNS_OUTCOME, Requirement.REQUIRED)));
 
-    /** Duration of the elections that the agent won, from its candidacy. */
+    /** Duration of the elections that the agent won, from the start of its candidacy. */
     public static final Signal.Metric ELECTION_DURATION = new Signal.Metric(
             "murmur.election.duration",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Duration of the elections that the agent won, from its candidacy.",
+            "Duration of the elections that the agent won, from the start of its candidacy.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
 
-    /** Number of steps in elections that the agent took or learnt of. */
+    /** Number of election steps that the agent took or observed. */
     public static final Signal.Metric ELECTION_STEPS = new Signal.Metric(
             "murmur.election.steps",
             Instrument.COUNTER,
             false,
             "{step}",
-            "Number of steps in elections that the agent took or learnt of.",
+            "Number of election steps that the agent took or observed.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ELECTION_STEP, Requirement.REQUIRED)));
@@ -355,13 +355,13 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of exchanges that the agent answered. */
+    /** Number of digest exchanges that the agent responded to. */
     public static final Signal.Metric GOSSIP_ANSWERS = new Signal.Metric(
             "murmur.gossip.answers",
             Instrument.COUNTER,
             false,
             "{exchange}",
-            "Number of exchanges that the agent answered.",
+            "Number of digest exchanges that the agent responded to.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.EXCHANGE_AGREEMENT, Requirement.REQUIRED)));
@@ -377,233 +377,233 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
-    /** Duration of the exchanges that the agent opened, from its digest to the peer's answer. */
+    /** Duration of the exchanges that the agent initiated, from sending the digest to receiving the response. */
     public static final Signal.Metric GOSSIP_EXCHANGE_DURATION = new Signal.Metric(
             "murmur.gossip.exchange.duration",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Duration of the exchanges that the agent opened, from its digest to the peer's answer.",
+            "Duration of the exchanges that the agent initiated, from sending the digest to receiving the response.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.EXCHANGE_AGREEMENT, Requirement.REQUIRED)));
 
-    /** Number of exchanges that the agent opened. */
+    /** Number of digest exchanges that the agent initiated. */
     public static final Signal.Metric GOSSIP_EXCHANGES = new Signal.Metric(
             "murmur.gossip.exchanges",
             Instrument.COUNTER,
             false,
             "{exchange}",
-            "Number of exchanges that the agent opened.",
+            "Number of digest exchanges that the agent initiated.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.EXCHANGE_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of entries passed on in gossip rounds. */
+    /** Number of entries forwarded in gossip rounds. */
     public static final Signal.Metric GOSSIP_NEWS = new Signal.Metric(
             "murmur.gossip.news",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of entries passed on in gossip rounds.",
+            "Number of entries forwarded in gossip rounds.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Time from the writing of an entry, by its version, to its application at this agent. */
+    /** Time from an entry's version timestamp until this agent applied it. */
     public static final Signal.Metric GOSSIP_PROPAGATION_DELAY = new Signal.Metric(
             "murmur.gossip.propagation.delay",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Time from the writing of an entry, by its version, to its application at this agent.",
+            "Time from an entry's version timestamp until this agent applied it.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of agents that an applied entry passed since its writer. */
+    /** Number of hops that an applied entry travelled from its writer. */
     public static final Signal.Metric GOSSIP_PROPAGATION_HOPS = new Signal.Metric(
             "murmur.gossip.propagation.hops",
             Instrument.HISTOGRAM,
             false,
             "{hop}",
-            "Number of agents that an applied entry passed since its writer.",
+            "Number of hops that an applied entry travelled from its writer.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of descents of the Merkle tries begun to find what differs from a peer. */
+    /** Number of anti-entropy repairs started; each compares Merkle tries with a peer. */
     public static final Signal.Metric GOSSIP_REPAIRS = new Signal.Metric(
             "murmur.gossip.repairs",
             Instrument.COUNTER,
             false,
             "{repair}",
-            "Number of descents of the Merkle tries begun to find what differs from a peer.",
+            "Number of anti-entropy repairs started; each compares Merkle tries with a peer.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of gossip rounds begun. */
+    /** Number of gossip rounds started. */
     public static final Signal.Metric GOSSIP_ROUNDS = new Signal.Metric(
             "murmur.gossip.rounds",
             Instrument.COUNTER,
             false,
             "{round}",
-            "Number of gossip rounds begun.",
+            "Number of gossip rounds started.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of leaders with a valid lease that the agent knows in its group, 0 or 1. */
+    /** Whether the agent knows a leader of its group with a valid lease, as 1 or 0. */
     public static final Signal.Metric GROUP_LEADERS = new Signal.Metric(
             "murmur.group.leaders",
             Instrument.GAUGE,
             false,
             "{leader}",
-            "Number of leaders with a valid lease that the agent knows in its group, 0 or 1.",
+            "Whether the agent knows a leader of its group with a valid lease, as 1 or 0.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED)));
 
-    /** Number of commands that the agent's handlers were to run; only told if it has handlers. */
+    /** Number of handler commands triggered. Reported only if the agent has handlers. */
     public static final Signal.Metric HANDLER_RUNS = new Signal.Metric(
             "murmur.handler.runs",
             Instrument.COUNTER,
             false,
             "{run}",
-            "Number of commands that the agent's handlers were to run; only told if it has handlers.",
+            "Number of handler commands triggered. Reported only if the agent has handlers.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.HANDLER_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of changes of the tree that the agent made or learnt of. */
+    /** Number of changes to the tree that the agent made or observed. */
     public static final Signal.Metric HIERARCHY_CHANGES = new Signal.Metric(
             "murmur.hierarchy.changes",
             Instrument.COUNTER,
             false,
             "{change}",
-            "Number of changes of the tree that the agent made or learnt of.",
+            "Number of changes to the tree that the agent made or observed.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.HIERARCHY_CHANGE, Requirement.REQUIRED)));
 
-    /** Number of times that the agent had the swarm counted. */
+    /** Number of swarm counts that the agent requested. */
     public static final Signal.Metric HIERARCHY_COUNTS = new Signal.Metric(
             "murmur.hierarchy.counts",
             Instrument.COUNTER,
             false,
             "{count}",
-            "Number of times that the agent had the swarm counted.",
+            "Number of swarm counts that the agent requested.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.COUNT_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of received messages of the hierarchy that changed nothing. */
+    /** Number of received tree protocol messages that were rejected or ignored. */
     public static final Signal.Metric HIERARCHY_REFUSALS = new Signal.Metric(
             "murmur.hierarchy.refusals",
             Instrument.COUNTER,
             false,
             "{message}",
-            "Number of received messages of the hierarchy that changed nothing.",
+            "Number of received tree protocol messages that were rejected or ignored.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.MESSAGE_FAMILY, Requirement.REQUIRED)));
 
-    /** Number of times that the agent stepped down as a leader. */
+    /** Number of times the agent stepped down as a leader. */
     public static final Signal.Metric LEADER_RESIGNATIONS = new Signal.Metric(
             "murmur.leader.resignations",
             Instrument.COUNTER,
             false,
             "{resignation}",
-            "Number of times that the agent stepped down as a leader.",
+            "Number of times the agent stepped down as a leader.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEADER_RESIGNATION_REASON, Requirement.RECOMMENDED)));
 
-    /** The term in which the agent leads a group; told only while it does. */
+    /** The term in which the agent leads a group. Reported only while it is the leader. */
     public static final Signal.Metric LEADER_TERM = new Signal.Metric(
             "murmur.leader.term",
             Instrument.GAUGE,
             false,
             "{term}",
-            "The term in which the agent leads a group; told only while it does.",
+            "The term in which the agent leads a group. Reported only while it is the leader.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
 
-    /** The last entry of the log that the replica has applied. */
+    /** The index of the last log entry that the replica has applied. */
     public static final Signal.Metric LEDGER_APPLIED_INDEX = new Signal.Metric(
             "murmur.ledger.applied.index",
             Instrument.GAUGE,
             false,
             "{entry}",
-            "The last entry of the log that the replica has applied.",
+            "The index of the last log entry that the replica has applied.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Duration of the replication of a batch, at its leader. */
+    /** Duration of replicating a batch, measured at the leader. */
     public static final Signal.Metric LEDGER_COMMIT_DURATION = new Signal.Metric(
             "murmur.ledger.commit.duration",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Duration of the replication of a batch, at its leader.",
+            "Duration of replicating a batch, measured at the leader.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** The last entry of the log that the replica knows to be committed. */
+    /** The index of the last log entry that the replica knows to be committed. */
     public static final Signal.Metric LEDGER_COMMIT_INDEX = new Signal.Metric(
             "murmur.ledger.commit.index",
             Instrument.GAUGE,
             false,
             "{entry}",
-            "The last entry of the log that the replica knows to be committed.",
+            "The index of the last log entry that the replica knows to be committed.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Whether the agent leads the shard, 1, or only holds a replica, 0. */
+    /** Whether the agent leads the shard (1) or only has a replica (0). */
     public static final Signal.Metric LEDGER_LEADER = new Signal.Metric(
             "murmur.ledger.leader",
             Instrument.GAUGE,
             false,
             "{leader}",
-            "Whether the agent leads the shard, 1, or only holds a replica, 0.",
+            "Whether the agent leads the shard (1) or only has a replica (0).",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Number of new leaders that the replica learnt of. */
+    /** Number of leader changes seen by the replica. */
     public static final Signal.Metric LEDGER_LEADER_CHANGES = new Signal.Metric(
             "murmur.ledger.leader_changes",
             Instrument.COUNTER,
             false,
             "{change}",
-            "Number of new leaders that the replica learnt of.",
+            "Number of leader changes seen by the replica.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Number of replicas that the agent, as the leader, gave to another agent. */
+    /** Number of replicas that the agent, as leader, moved to another agent. */
     public static final Signal.Metric LEDGER_MOVES = new Signal.Metric(
             "murmur.ledger.moves",
             Instrument.COUNTER,
             false,
             "{replica}",
-            "Number of replicas that the agent, as the leader, gave to another agent.",
+            "Number of replicas that the agent, as leader, moved to another agent.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Number of transactions across shards that have not ended at the replica. */
+    /** Number of unfinished cross-shard transactions at the replica. */
     public static final Signal.Metric LEDGER_OPEN_TRANSACTIONS = new Signal.Metric(
             "murmur.ledger.open_transactions",
             Instrument.GAUGE,
             false,
             "{transaction}",
-            "Number of transactions across shards that have not ended at the replica.",
+            "Number of unfinished cross-shard transactions at the replica.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
@@ -619,24 +619,24 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Duration of requests to the ledger at the agent that was asked, except those that take a lock. */
+    /** Duration of ledger requests at the agent that received them, excluding lock acquisitions. */
     public static final Signal.Metric LEDGER_REQUEST_DURATION = new Signal.Metric(
             "murmur.ledger.request.duration",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Duration of requests to the ledger at the agent that was asked, except those that take a lock.",
+            "Duration of ledger requests at the agent that received them, excluding lock acquisitions.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
 
-    /** Number of open sessions that the replica holds. */
+    /** Number of open sessions at the replica. */
     public static final Signal.Metric LEDGER_SESSIONS = new Signal.Metric(
             "murmur.ledger.sessions",
             Instrument.GAUGE,
             false,
             "{session}",
-            "Number of open sessions that the replica holds.",
+            "Number of open sessions at the replica.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
@@ -663,123 +663,123 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Whether the agent's ledger is in a trouble, 1, or not, 0. */
+    /** Whether the agent's ledger has the trouble (health problem), as 1 or 0. */
     public static final Signal.Metric LEDGER_TROUBLES = new Signal.Metric(
             "murmur.ledger.troubles",
             Instrument.GAUGE,
             false,
             "{trouble}",
-            "Whether the agent's ledger is in a trouble, 1, or not, 0.",
+            "Whether the agent's ledger has the trouble (health problem), as 1 or 0.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_CAUSE, Requirement.REQUIRED)));
 
-    /** Bytes that the replica holds. */
+    /** Size of the replica's state. */
     public static final Signal.Metric LEDGER_USAGE = new Signal.Metric(
             "murmur.ledger.usage",
             Instrument.GAUGE,
             false,
             "By",
-            "Bytes that the replica holds.",
+            "Size of the replica's state.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
-    /** Each dead member, told by its group's leader and by the three live members with the least ids; at most ten. */
+    /** One series per dead member, up to ten. Reported by the group's leader and by the three live members with the lowest IDs. */
     public static final Signal.Metric MEMBER_DEAD = new Signal.Metric(
             "murmur.member.dead",
             Instrument.GAUGE,
             false,
             "{member}",
-            "Each dead member, told by its group's leader and by the three live members with the least ids; at most ten.",
+            "One series per dead member, up to ten. Reported by the group's leader and by the three live members with the lowest IDs.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ZONE, Requirement.REQUIRED)));
 
-    /** Number of changes in what is believed of members. */
+    /** Number of member state changes. */
     public static final Signal.Metric MEMBERSHIP_CHANGES = new Signal.Metric(
             "murmur.membership.changes",
             Instrument.COUNTER,
             false,
             "{change}",
-            "Number of changes in what is believed of members.",
+            "Number of member state changes.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.REQUIRED)));
 
-    /** Number of claims against the agent that it refuted. */
+    /** Number of times the agent refuted a report that it was suspect or dead. */
     public static final Signal.Metric MEMBERSHIP_REFUTATIONS = new Signal.Metric(
             "murmur.membership.refutations",
             Instrument.COUNTER,
             false,
             "{refutation}",
-            "Number of claims against the agent that it refuted.",
+            "Number of times the agent refuted a report that it was suspect or dead.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of members forgotten after they had been gone for long. */
+    /** Number of dead or departed members removed from the roster. */
     public static final Signal.Metric MEMBERSHIP_REMOVALS = new Signal.Metric(
             "murmur.membership.removals",
             Instrument.COUNTER,
             false,
             "{member}",
-            "Number of members forgotten after they had been gone for long.",
+            "Number of dead or departed members removed from the roster.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of members that the agent knows, itself included. */
+    /** Number of members known to the agent, including itself. */
     public static final Signal.Metric MEMBERSHIP_SIZE = new Signal.Metric(
             "murmur.membership.size",
             Instrument.UPDOWNCOUNTER,
             false,
             "{member}",
-            "Number of members that the agent knows, itself included.",
+            "Number of members known to the agent, including itself.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.REQUIRED)));
 
-    /** Number of entries given up on for one receiver since nobody answered or there was no room. */
+    /** Number of entries abandoned for a receiver, because it did not respond or the queue was full. */
     public static final Signal.Metric MULTICAST_ABANDONMENTS = new Signal.Metric(
             "murmur.multicast.abandonments",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of entries given up on for one receiver since nobody answered or there was no room.",
+            "Number of entries abandoned for a receiver, because it did not respond or the queue was full.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of offers of new entries to mates. */
+    /** Number of announcements of new entries to group members. */
     public static final Signal.Metric MULTICAST_ANNOUNCEMENTS = new Signal.Metric(
             "murmur.multicast.announcements",
             Instrument.COUNTER,
             false,
             "{offer}",
-            "Number of offers of new entries to mates.",
+            "Number of announcements of new entries to group members.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of entries that the agent was to carry on. */
+    /** Number of entries that the agent received to forward. */
     public static final Signal.Metric MULTICAST_ENTRIES = new Signal.Metric(
             "murmur.multicast.entries",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of entries that the agent was to carry on.",
+            "Number of entries that the agent received to forward.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of received datagrams that have the agent carry entries on. */
+    /** Number of received datagrams with entries for the agent to forward. */
     public static final Signal.Metric MULTICAST_JOBS = new Signal.Metric(
             "murmur.multicast.jobs",
             Instrument.COUNTER,
             false,
             "{datagram}",
-            "Number of received datagrams that have the agent carry entries on.",
+            "Number of received datagrams with entries for the agent to forward.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
@@ -795,200 +795,200 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_IO_DIRECTION, Requirement.REQUIRED)));
 
-    /** Bytes of the datagrams sent or received. */
+    /** Number of bytes sent or received in datagrams. */
     public static final Signal.Metric NETWORK_IO = new Signal.Metric(
             "murmur.network.io",
             Instrument.COUNTER,
             false,
             "By",
-            "Bytes of the datagrams sent or received.",
+            "Number of bytes sent or received in datagrams.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.NETWORK_IO_DIRECTION, Requirement.REQUIRED)));
 
-    /** Number of datagrams left unsent to keep the agent's bound. */
+    /** Number of datagrams held back by the agent's rate limit. */
     public static final Signal.Metric NETWORK_THROTTLES = new Signal.Metric(
             "murmur.network.throttles",
             Instrument.COUNTER,
             false,
             "{datagram}",
-            "Number of datagrams left unsent to keep the agent's bound.",
+            "Number of datagrams held back by the agent's rate limit.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set. */
+    /** Time until the agent's passport (signed identity) expires, or 0 without a valid one. Reported only if `security.passport` is set. */
     public static final Signal.Metric PASSPORT_REMAINING = new Signal.Metric(
             "murmur.passport.remaining",
             Instrument.GAUGE,
             false,
             "s",
-            "For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set.",
+            "Time until the agent's passport (signed identity) expires, or 0 without a valid one. Reported only if `security.passport` is set.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Duration of the probes of the failure detector. */
+    /** Duration of failure detector probes. */
     public static final Signal.Metric PROBE_DURATION = new Signal.Metric(
             "murmur.probe.duration",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Duration of the probes of the failure detector.",
+            "Duration of failure detector probes.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PROBE_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of probes of the failure detector that are over. */
+    /** Number of completed failure detector probes. */
     public static final Signal.Metric PROBES = new Signal.Metric(
             "murmur.probes",
             Instrument.COUNTER,
             false,
             "{probe}",
-            "Number of probes of the failure detector that are over.",
+            "Number of completed failure detector probes.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PROBE_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of questions without a result that the agent knows. */
+    /** Number of open questions known to the agent. */
     public static final Signal.Metric QUESTION_OPEN = new Signal.Metric(
             "murmur.question.open",
             Instrument.GAUGE,
             false,
             "{question}",
-            "Number of questions without a result that the agent knows.",
+            "Number of open questions known to the agent.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.QUESTION_STATE, Requirement.REQUIRED)));
 
-    /** Number of questions that ended. */
+    /** Number of questions closed. */
     public static final Signal.Metric QUESTION_RESULTS = new Signal.Metric(
             "murmur.question.results",
             Instrument.COUNTER,
             false,
             "{question}",
-            "Number of questions that ended.",
+            "Number of questions closed.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.QUESTION_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of questions that the agent answered as a voter. */
+    /** Number of questions on which the agent voted. */
     public static final Signal.Metric QUESTION_VOTES = new Signal.Metric(
             "murmur.question.votes",
             Instrument.COUNTER,
             false,
             "{question}",
-            "Number of questions that the agent answered as a voter.",
+            "Number of questions on which the agent voted.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of services beside the agent; only told if it has any. */
+    /** Number of services registered with the agent. Reported only if it has any. */
     public static final Signal.Metric SERVICE_INSTANCES = new Signal.Metric(
             "murmur.service.instances",
             Instrument.GAUGE,
             false,
             "{service}",
-            "Number of services beside the agent; only told if it has any.",
+            "Number of services registered with the agent. Reported only if it has any.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.SERVICE_HEALTH, Requirement.REQUIRED)));
 
-    /** Number of tombstones dropped. */
+    /** Number of tombstones collected. */
     public static final Signal.Metric STATE_COLLECTED = new Signal.Metric(
             "murmur.state.collected",
             Instrument.COUNTER,
             false,
             "{tombstone}",
-            "Number of tombstones dropped.",
+            "Number of tombstones collected.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of collections of tombstones. */
+    /** Number of tombstone collections. */
     public static final Signal.Metric STATE_COLLECTIONS = new Signal.Metric(
             "murmur.state.collections",
             Instrument.COUNTER,
             false,
             "{collection}",
-            "Number of collections of tombstones.",
+            "Number of tombstone collections.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of received entries. */
+    /** Number of entries received from peers. */
     public static final Signal.Metric STATE_MERGES = new Signal.Metric(
             "murmur.state.merges",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of received entries.",
+            "Number of entries received from peers.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.STATE_MERGE_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of entries in the replicated state, tombstones included. */
+    /** Number of entries in the replicated state, including tombstones. */
     public static final Signal.Metric STATE_SIZE = new Signal.Metric(
             "murmur.state.size",
             Instrument.UPDOWNCOUNTER,
             false,
             "{entry}",
-            "Number of entries in the replicated state, tombstones included.",
+            "Number of entries in the replicated state, including tombstones.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Bytes of the entries in the replicated state. */
+    /** Total size of the entries in the replicated state. */
     public static final Signal.Metric STATE_USAGE = new Signal.Metric(
             "murmur.state.usage",
             Instrument.UPDOWNCOUNTER,
             false,
             "By",
-            "Bytes of the entries in the replicated state.",
+            "Total size of the entries in the replicated state.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of writes asked for by the agent's application. */
+    /** Number of writes requested by the agent's application. */
     public static final Signal.Metric STATE_WRITES = new Signal.Metric(
             "murmur.state.writes",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of writes asked for by the agent's application.",
+            "Number of writes requested by the agent's application.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
 
-    /** Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are. */
+    /** Number of patterns that the agent detects in the swarm. Reported only for kinds that are present. */
     public static final Signal.Metric SWARM_PATTERNS = new Signal.Metric(
             "murmur.swarm.patterns",
             Instrument.GAUGE,
             false,
             "{pattern}",
-            "Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are.",
+            "Number of patterns that the agent detects in the swarm. Reported only for kinds that are present.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PATTERN_KIND, Requirement.REQUIRED)));
 
-    /** Number of trace contexts that came with an entry that was news or with a write. */
+    /** Number of trace contexts that arrived with a new entry or a write. */
     public static final Signal.Metric TRACE_CONTEXTS = new Signal.Metric(
             "murmur.trace.contexts",
             Instrument.COUNTER,
             false,
             "{context}",
-            "Number of trace contexts that came with an entry that was news or with a write.",
+            "Number of trace contexts that arrived with a new entry or a write.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.TRACE_CONTEXT_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of received datagrams that are not of this protocol. */
+    /** Number of received datagrams rejected as malformed or of an unsupported protocol version. */
     public static final Signal.Metric WIRE_REFUSALS = new Signal.Metric(
             "murmur.wire.refusals",
             Instrument.COUNTER,
             false,
             "{datagram}",
-            "Number of received datagrams that are not of this protocol.",
+            "Number of received datagrams rejected as malformed or of an unsupported protocol version.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED)));
@@ -1288,7 +1288,7 @@ public final class MurmurMetrics {
             OTEL_SDK_SPAN_LIVE,
             OTEL_SDK_SPAN_STARTED);
 
-    /** By name, those that every agent tells unless it is asked for more, and what of them. */
+    /** The basic set, which every agent exports by default, by metric name. */
     public static final Map<String, Basic> BASIC = Map.ofEntries(
             Map.entry("murmur.agent.awareness.score", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.agent.troubles", new Basic(List.of("murmur.agent.trouble"), List.of(), List.of())),
@@ -1402,87 +1402,87 @@ public final class MurmurMetrics {
         return meter.upDownCounterBuilder(JVM_THREAD_COUNT.name()).setUnit(JVM_THREAD_COUNT.unit()).setDescription(JVM_THREAD_COUNT.brief());
     }
 
-    /** Number of changes in how slow the agent finds itself. Unit: {@code {change}}. */
+    /** Number of changes of the agent's local health score. Unit: {@code {change}}. */
     public static LongCounterBuilder agentAwarenessChanges(Meter meter) {
         return meter.counterBuilder(AGENT_AWARENESS_CHANGES.name()).setUnit(AGENT_AWARENESS_CHANGES.unit()).setDescription(AGENT_AWARENESS_CHANGES.brief());
     }
 
-    /** How slow the agent finds itself, 0 being healthy. Unit: {@code {step}}. */
+    /** The agent's local health score; 0 is healthy, higher is slower. Unit: {@code {step}}. */
     public static LongGaugeBuilder agentAwarenessScore(Meter meter) {
         return meter.gaugeBuilder(AGENT_AWARENESS_SCORE.name()).ofLongs().setUnit(AGENT_AWARENESS_SCORE.unit()).setDescription(AGENT_AWARENESS_SCORE.brief());
     }
 
-    /** Number of changes of the stage of the agent's life. Unit: {@code {transition}}. */
+    /** Number of changes of the agent's lifecycle state. Unit: {@code {transition}}. */
     public static LongCounterBuilder agentTransitions(Meter meter) {
         return meter.counterBuilder(AGENT_TRANSITIONS.name()).setUnit(AGENT_TRANSITIONS.unit()).setDescription(AGENT_TRANSITIONS.brief());
     }
 
-    /** Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start. Unit: {@code {trouble}}. */
+    /** Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup. Unit: {@code {trouble}}. */
     public static LongGaugeBuilder agentTroubles(Meter meter) {
         return meter.gaugeBuilder(AGENT_TROUBLES.name()).ofLongs().setUnit(AGENT_TROUBLES.unit()).setDescription(AGENT_TROUBLES.brief());
     }
 
-    /** Number of times that another agent was noticed to speak with the agent's key. Unit: {@code {agent}}. */
+    /** Number of times the agent detected another agent with its identity key. Unit: {@code {agent}}. */
     public static LongCounterBuilder agentTwins(Meter meter) {
         return meter.counterBuilder(AGENT_TWINS.name()).setUnit(AGENT_TWINS.unit()).setDescription(AGENT_TWINS.brief());
     }
 
-    /** Whether the agent is a voter, 1, or not, 0. Unit: {@code {voter}}. */
+    /** Whether the agent is a voter, as 1 or 0. Unit: {@code {voter}}. */
     public static LongGaugeBuilder agentVoter(Meter meter) {
         return meter.gaugeBuilder(AGENT_VOTER.name()).ofLongs().setUnit(AGENT_VOTER.unit()).setDescription(AGENT_VOTER.brief());
     }
 
-    /** Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again. Unit: {@code {change}}. */
+    /** Number of clock events: the machine was suspended, the clock was stepped, or the skew left or re-entered its limit. Unit: {@code {change}}. */
     public static LongCounterBuilder clockChanges(Meter meter) {
         return meter.counterBuilder(CLOCK_CHANGES.name()).setUnit(CLOCK_CHANGES.unit()).setDescription(CLOCK_CHANGES.brief());
     }
 
-    /** How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them. Unit: {@code s}. */
+    /** Clock skew from the other members, positive if the agent is ahead; 0 while the skew is within the limit. Unit: {@code s}. */
     public static DoubleGaugeBuilder clockDifference(Meter meter) {
         return meter.gaugeBuilder(CLOCK_DIFFERENCE.name()).setUnit(CLOCK_DIFFERENCE.unit()).setDescription(CLOCK_DIFFERENCE.brief());
     }
 
-    /** Number of contents that the agent asked for and received or gave up on. Unit: {@code {content}}. */
+    /** Number of finished fetches of large values, successful or not. Unit: {@code {content}}. */
     public static LongCounterBuilder contentFetches(Meter meter) {
         return meter.counterBuilder(CONTENT_FETCHES.name()).setUnit(CONTENT_FETCHES.unit()).setDescription(CONTENT_FETCHES.brief());
     }
 
-    /** Bytes of the contents fetched. Unit: {@code By}. */
+    /** Total size of the large values fetched. Unit: {@code By}. */
     public static LongCounterBuilder contentIo(Meter meter) {
         return meter.counterBuilder(CONTENT_IO.name()).setUnit(CONTENT_IO.unit()).setDescription(CONTENT_IO.brief());
     }
 
-    /** Number of times that a voter was found to have signed two things that exclude each other. Unit: {@code {contradiction}}. */
+    /** Number of equivocations detected, in which a voter signed two conflicting messages. Unit: {@code {contradiction}}. */
     public static LongCounterBuilder decisionContradictions(Meter meter) {
         return meter.counterBuilder(DECISION_CONTRADICTIONS.name()).setUnit(DECISION_CONTRADICTIONS.unit()).setDescription(DECISION_CONTRADICTIONS.brief());
     }
 
-    /** Duration of the agreements on a block of results, from the voter's first step. Unit: {@code s}. */
+    /** Duration of consensus on a block of results, from the voter's first step. Unit: {@code s}. */
     public static DoubleHistogramBuilder decisionDuration(Meter meter) {
         return meter.histogramBuilder(DECISION_DURATION.name()).setUnit(DECISION_DURATION.unit()).setDescription(DECISION_DURATION.brief());
     }
 
-    /** Number of rounds in which the voters did not agree, as far as the agent took part. Unit: {@code {round}}. */
+    /** Number of consensus rounds that the agent took part in and that ended without agreement. Unit: {@code {round}}. */
     public static LongCounterBuilder decisionFailedRounds(Meter meter) {
         return meter.counterBuilder(DECISION_FAILED_ROUNDS.name()).setUnit(DECISION_FAILED_ROUNDS.unit()).setDescription(DECISION_FAILED_ROUNDS.brief());
     }
 
-    /** Number of received messages about decisions that changed nothing. Unit: {@code {message}}. */
+    /** Number of received voting messages that were rejected or ignored. Unit: {@code {message}}. */
     public static LongCounterBuilder decisionRefusals(Meter meter) {
         return meter.counterBuilder(DECISION_REFUSALS.name()).setUnit(DECISION_REFUSALS.unit()).setDescription(DECISION_REFUSALS.brief());
     }
 
-    /** Number of questions of DNS that the agent answered; only told if `dns.bind` is set. Unit: {@code {answer}}. */
+    /** Number of DNS queries that the agent responded to. Reported only if `dns.bind` is set. Unit: {@code {answer}}. */
     public static LongCounterBuilder dnsAnswers(Meter meter) {
         return meter.counterBuilder(DNS_ANSWERS.name()).setUnit(DNS_ANSWERS.unit()).setDescription(DNS_ANSWERS.brief());
     }
 
-    /** Duration of the elections that the agent won, from its candidacy. Unit: {@code s}. */
+    /** Duration of the elections that the agent won, from the start of its candidacy. Unit: {@code s}. */
     public static DoubleHistogramBuilder electionDuration(Meter meter) {
         return meter.histogramBuilder(ELECTION_DURATION.name()).setUnit(ELECTION_DURATION.unit()).setDescription(ELECTION_DURATION.brief());
     }
 
-    /** Number of steps in elections that the agent took or learnt of. Unit: {@code {step}}. */
+    /** Number of election steps that the agent took or observed. Unit: {@code {step}}. */
     public static LongCounterBuilder electionSteps(Meter meter) {
         return meter.counterBuilder(ELECTION_STEPS.name()).setUnit(ELECTION_STEPS.unit()).setDescription(ELECTION_STEPS.brief());
     }
@@ -1492,7 +1492,7 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(EPOCH_VOTERS.name()).ofLongs().setUnit(EPOCH_VOTERS.unit()).setDescription(EPOCH_VOTERS.brief());
     }
 
-    /** Number of exchanges that the agent answered. Unit: {@code {exchange}}. */
+    /** Number of digest exchanges that the agent responded to. Unit: {@code {exchange}}. */
     public static LongCounterBuilder gossipAnswers(Meter meter) {
         return meter.counterBuilder(GOSSIP_ANSWERS.name()).setUnit(GOSSIP_ANSWERS.unit()).setDescription(GOSSIP_ANSWERS.brief());
     }
@@ -1502,107 +1502,107 @@ public final class MurmurMetrics {
         return meter.counterBuilder(GOSSIP_CONTACTS.name()).setUnit(GOSSIP_CONTACTS.unit()).setDescription(GOSSIP_CONTACTS.brief());
     }
 
-    /** Duration of the exchanges that the agent opened, from its digest to the peer's answer. Unit: {@code s}. */
+    /** Duration of the exchanges that the agent initiated, from sending the digest to receiving the response. Unit: {@code s}. */
     public static DoubleHistogramBuilder gossipExchangeDuration(Meter meter) {
         return meter.histogramBuilder(GOSSIP_EXCHANGE_DURATION.name()).setUnit(GOSSIP_EXCHANGE_DURATION.unit()).setDescription(GOSSIP_EXCHANGE_DURATION.brief());
     }
 
-    /** Number of exchanges that the agent opened. Unit: {@code {exchange}}. */
+    /** Number of digest exchanges that the agent initiated. Unit: {@code {exchange}}. */
     public static LongCounterBuilder gossipExchanges(Meter meter) {
         return meter.counterBuilder(GOSSIP_EXCHANGES.name()).setUnit(GOSSIP_EXCHANGES.unit()).setDescription(GOSSIP_EXCHANGES.brief());
     }
 
-    /** Number of entries passed on in gossip rounds. Unit: {@code {entry}}. */
+    /** Number of entries forwarded in gossip rounds. Unit: {@code {entry}}. */
     public static LongCounterBuilder gossipNews(Meter meter) {
         return meter.counterBuilder(GOSSIP_NEWS.name()).setUnit(GOSSIP_NEWS.unit()).setDescription(GOSSIP_NEWS.brief());
     }
 
-    /** Time from the writing of an entry, by its version, to its application at this agent. Unit: {@code s}. */
+    /** Time from an entry's version timestamp until this agent applied it. Unit: {@code s}. */
     public static DoubleHistogramBuilder gossipPropagationDelay(Meter meter) {
         return meter.histogramBuilder(GOSSIP_PROPAGATION_DELAY.name()).setUnit(GOSSIP_PROPAGATION_DELAY.unit()).setDescription(GOSSIP_PROPAGATION_DELAY.brief());
     }
 
-    /** Number of agents that an applied entry passed since its writer. Unit: {@code {hop}}. */
+    /** Number of hops that an applied entry travelled from its writer. Unit: {@code {hop}}. */
     public static LongHistogramBuilder gossipPropagationHops(Meter meter) {
         return meter.histogramBuilder(GOSSIP_PROPAGATION_HOPS.name()).ofLongs().setUnit(GOSSIP_PROPAGATION_HOPS.unit()).setDescription(GOSSIP_PROPAGATION_HOPS.brief());
     }
 
-    /** Number of descents of the Merkle tries begun to find what differs from a peer. Unit: {@code {repair}}. */
+    /** Number of anti-entropy repairs started; each compares Merkle tries with a peer. Unit: {@code {repair}}. */
     public static LongCounterBuilder gossipRepairs(Meter meter) {
         return meter.counterBuilder(GOSSIP_REPAIRS.name()).setUnit(GOSSIP_REPAIRS.unit()).setDescription(GOSSIP_REPAIRS.brief());
     }
 
-    /** Number of gossip rounds begun. Unit: {@code {round}}. */
+    /** Number of gossip rounds started. Unit: {@code {round}}. */
     public static LongCounterBuilder gossipRounds(Meter meter) {
         return meter.counterBuilder(GOSSIP_ROUNDS.name()).setUnit(GOSSIP_ROUNDS.unit()).setDescription(GOSSIP_ROUNDS.brief());
     }
 
-    /** Number of leaders with a valid lease that the agent knows in its group, 0 or 1. Unit: {@code {leader}}. */
+    /** Whether the agent knows a leader of its group with a valid lease, as 1 or 0. Unit: {@code {leader}}. */
     public static LongGaugeBuilder groupLeaders(Meter meter) {
         return meter.gaugeBuilder(GROUP_LEADERS.name()).ofLongs().setUnit(GROUP_LEADERS.unit()).setDescription(GROUP_LEADERS.brief());
     }
 
-    /** Number of commands that the agent's handlers were to run; only told if it has handlers. Unit: {@code {run}}. */
+    /** Number of handler commands triggered. Reported only if the agent has handlers. Unit: {@code {run}}. */
     public static LongCounterBuilder handlerRuns(Meter meter) {
         return meter.counterBuilder(HANDLER_RUNS.name()).setUnit(HANDLER_RUNS.unit()).setDescription(HANDLER_RUNS.brief());
     }
 
-    /** Number of changes of the tree that the agent made or learnt of. Unit: {@code {change}}. */
+    /** Number of changes to the tree that the agent made or observed. Unit: {@code {change}}. */
     public static LongCounterBuilder hierarchyChanges(Meter meter) {
         return meter.counterBuilder(HIERARCHY_CHANGES.name()).setUnit(HIERARCHY_CHANGES.unit()).setDescription(HIERARCHY_CHANGES.brief());
     }
 
-    /** Number of times that the agent had the swarm counted. Unit: {@code {count}}. */
+    /** Number of swarm counts that the agent requested. Unit: {@code {count}}. */
     public static LongCounterBuilder hierarchyCounts(Meter meter) {
         return meter.counterBuilder(HIERARCHY_COUNTS.name()).setUnit(HIERARCHY_COUNTS.unit()).setDescription(HIERARCHY_COUNTS.brief());
     }
 
-    /** Number of received messages of the hierarchy that changed nothing. Unit: {@code {message}}. */
+    /** Number of received tree protocol messages that were rejected or ignored. Unit: {@code {message}}. */
     public static LongCounterBuilder hierarchyRefusals(Meter meter) {
         return meter.counterBuilder(HIERARCHY_REFUSALS.name()).setUnit(HIERARCHY_REFUSALS.unit()).setDescription(HIERARCHY_REFUSALS.brief());
     }
 
-    /** Number of times that the agent stepped down as a leader. Unit: {@code {resignation}}. */
+    /** Number of times the agent stepped down as a leader. Unit: {@code {resignation}}. */
     public static LongCounterBuilder leaderResignations(Meter meter) {
         return meter.counterBuilder(LEADER_RESIGNATIONS.name()).setUnit(LEADER_RESIGNATIONS.unit()).setDescription(LEADER_RESIGNATIONS.brief());
     }
 
-    /** The term in which the agent leads a group; told only while it does. Unit: {@code {term}}. */
+    /** The term in which the agent leads a group. Reported only while it is the leader. Unit: {@code {term}}. */
     public static LongGaugeBuilder leaderTerm(Meter meter) {
         return meter.gaugeBuilder(LEADER_TERM.name()).ofLongs().setUnit(LEADER_TERM.unit()).setDescription(LEADER_TERM.brief());
     }
 
-    /** The last entry of the log that the replica has applied. Unit: {@code {entry}}. */
+    /** The index of the last log entry that the replica has applied. Unit: {@code {entry}}. */
     public static LongGaugeBuilder ledgerAppliedIndex(Meter meter) {
         return meter.gaugeBuilder(LEDGER_APPLIED_INDEX.name()).ofLongs().setUnit(LEDGER_APPLIED_INDEX.unit()).setDescription(LEDGER_APPLIED_INDEX.brief());
     }
 
-    /** Duration of the replication of a batch, at its leader. Unit: {@code s}. */
+    /** Duration of replicating a batch, measured at the leader. Unit: {@code s}. */
     public static DoubleHistogramBuilder ledgerCommitDuration(Meter meter) {
         return meter.histogramBuilder(LEDGER_COMMIT_DURATION.name()).setUnit(LEDGER_COMMIT_DURATION.unit()).setDescription(LEDGER_COMMIT_DURATION.brief());
     }
 
-    /** The last entry of the log that the replica knows to be committed. Unit: {@code {entry}}. */
+    /** The index of the last log entry that the replica knows to be committed. Unit: {@code {entry}}. */
     public static LongGaugeBuilder ledgerCommitIndex(Meter meter) {
         return meter.gaugeBuilder(LEDGER_COMMIT_INDEX.name()).ofLongs().setUnit(LEDGER_COMMIT_INDEX.unit()).setDescription(LEDGER_COMMIT_INDEX.brief());
     }
 
-    /** Whether the agent leads the shard, 1, or only holds a replica, 0. Unit: {@code {leader}}. */
+    /** Whether the agent leads the shard (1) or only has a replica (0). Unit: {@code {leader}}. */
     public static LongGaugeBuilder ledgerLeader(Meter meter) {
         return meter.gaugeBuilder(LEDGER_LEADER.name()).ofLongs().setUnit(LEDGER_LEADER.unit()).setDescription(LEDGER_LEADER.brief());
     }
 
-    /** Number of new leaders that the replica learnt of. Unit: {@code {change}}. */
+    /** Number of leader changes seen by the replica. Unit: {@code {change}}. */
     public static LongCounterBuilder ledgerLeaderChanges(Meter meter) {
         return meter.counterBuilder(LEDGER_LEADER_CHANGES.name()).setUnit(LEDGER_LEADER_CHANGES.unit()).setDescription(LEDGER_LEADER_CHANGES.brief());
     }
 
-    /** Number of replicas that the agent, as the leader, gave to another agent. Unit: {@code {replica}}. */
+    /** Number of replicas that the agent, as leader, moved to another agent. Unit: {@code {replica}}. */
     public static LongCounterBuilder ledgerMoves(Meter meter) {
         return meter.counterBuilder(LEDGER_MOVES.name()).setUnit(LEDGER_MOVES.unit()).setDescription(LEDGER_MOVES.brief());
     }
 
-    /** Number of transactions across shards that have not ended at the replica. Unit: {@code {transaction}}. */
+    /** Number of unfinished cross-shard transactions at the replica. Unit: {@code {transaction}}. */
     public static LongGaugeBuilder ledgerOpenTransactions(Meter meter) {
         return meter.gaugeBuilder(LEDGER_OPEN_TRANSACTIONS.name()).ofLongs().setUnit(LEDGER_OPEN_TRANSACTIONS.unit()).setDescription(LEDGER_OPEN_TRANSACTIONS.brief());
     }
@@ -1612,12 +1612,12 @@ public final class MurmurMetrics {
         return meter.counterBuilder(LEDGER_REPAIRS.name()).setUnit(LEDGER_REPAIRS.unit()).setDescription(LEDGER_REPAIRS.brief());
     }
 
-    /** Duration of requests to the ledger at the agent that was asked, except those that take a lock. Unit: {@code s}. */
+    /** Duration of ledger requests at the agent that received them, excluding lock acquisitions. Unit: {@code s}. */
     public static DoubleHistogramBuilder ledgerRequestDuration(Meter meter) {
         return meter.histogramBuilder(LEDGER_REQUEST_DURATION.name()).setUnit(LEDGER_REQUEST_DURATION.unit()).setDescription(LEDGER_REQUEST_DURATION.brief());
     }
 
-    /** Number of open sessions that the replica holds. Unit: {@code {session}}. */
+    /** Number of open sessions at the replica. Unit: {@code {session}}. */
     public static LongGaugeBuilder ledgerSessions(Meter meter) {
         return meter.gaugeBuilder(LEDGER_SESSIONS.name()).ofLongs().setUnit(LEDGER_SESSIONS.unit()).setDescription(LEDGER_SESSIONS.brief());
     }
@@ -1632,57 +1632,57 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(LEDGER_TERM.name()).ofLongs().setUnit(LEDGER_TERM.unit()).setDescription(LEDGER_TERM.brief());
     }
 
-    /** Whether the agent's ledger is in a trouble, 1, or not, 0. Unit: {@code {trouble}}. */
+    /** Whether the agent's ledger has the trouble (health problem), as 1 or 0. Unit: {@code {trouble}}. */
     public static LongGaugeBuilder ledgerTroubles(Meter meter) {
         return meter.gaugeBuilder(LEDGER_TROUBLES.name()).ofLongs().setUnit(LEDGER_TROUBLES.unit()).setDescription(LEDGER_TROUBLES.brief());
     }
 
-    /** Bytes that the replica holds. Unit: {@code By}. */
+    /** Size of the replica's state. Unit: {@code By}. */
     public static LongGaugeBuilder ledgerUsage(Meter meter) {
         return meter.gaugeBuilder(LEDGER_USAGE.name()).ofLongs().setUnit(LEDGER_USAGE.unit()).setDescription(LEDGER_USAGE.brief());
     }
 
-    /** Each dead member, told by its group's leader and by the three live members with the least ids; at most ten. Unit: {@code {member}}. */
+    /** One series per dead member, up to ten. Reported by the group's leader and by the three live members with the lowest IDs. Unit: {@code {member}}. */
     public static LongGaugeBuilder memberDead(Meter meter) {
         return meter.gaugeBuilder(MEMBER_DEAD.name()).ofLongs().setUnit(MEMBER_DEAD.unit()).setDescription(MEMBER_DEAD.brief());
     }
 
-    /** Number of changes in what is believed of members. Unit: {@code {change}}. */
+    /** Number of member state changes. Unit: {@code {change}}. */
     public static LongCounterBuilder membershipChanges(Meter meter) {
         return meter.counterBuilder(MEMBERSHIP_CHANGES.name()).setUnit(MEMBERSHIP_CHANGES.unit()).setDescription(MEMBERSHIP_CHANGES.brief());
     }
 
-    /** Number of claims against the agent that it refuted. Unit: {@code {refutation}}. */
+    /** Number of times the agent refuted a report that it was suspect or dead. Unit: {@code {refutation}}. */
     public static LongCounterBuilder membershipRefutations(Meter meter) {
         return meter.counterBuilder(MEMBERSHIP_REFUTATIONS.name()).setUnit(MEMBERSHIP_REFUTATIONS.unit()).setDescription(MEMBERSHIP_REFUTATIONS.brief());
     }
 
-    /** Number of members forgotten after they had been gone for long. Unit: {@code {member}}. */
+    /** Number of dead or departed members removed from the roster. Unit: {@code {member}}. */
     public static LongCounterBuilder membershipRemovals(Meter meter) {
         return meter.counterBuilder(MEMBERSHIP_REMOVALS.name()).setUnit(MEMBERSHIP_REMOVALS.unit()).setDescription(MEMBERSHIP_REMOVALS.brief());
     }
 
-    /** Number of members that the agent knows, itself included. Unit: {@code {member}}. */
+    /** Number of members known to the agent, including itself. Unit: {@code {member}}. */
     public static LongUpDownCounterBuilder membershipSize(Meter meter) {
         return meter.upDownCounterBuilder(MEMBERSHIP_SIZE.name()).setUnit(MEMBERSHIP_SIZE.unit()).setDescription(MEMBERSHIP_SIZE.brief());
     }
 
-    /** Number of entries given up on for one receiver since nobody answered or there was no room. Unit: {@code {entry}}. */
+    /** Number of entries abandoned for a receiver, because it did not respond or the queue was full. Unit: {@code {entry}}. */
     public static LongCounterBuilder multicastAbandonments(Meter meter) {
         return meter.counterBuilder(MULTICAST_ABANDONMENTS.name()).setUnit(MULTICAST_ABANDONMENTS.unit()).setDescription(MULTICAST_ABANDONMENTS.brief());
     }
 
-    /** Number of offers of new entries to mates. Unit: {@code {offer}}. */
+    /** Number of announcements of new entries to group members. Unit: {@code {offer}}. */
     public static LongCounterBuilder multicastAnnouncements(Meter meter) {
         return meter.counterBuilder(MULTICAST_ANNOUNCEMENTS.name()).setUnit(MULTICAST_ANNOUNCEMENTS.unit()).setDescription(MULTICAST_ANNOUNCEMENTS.brief());
     }
 
-    /** Number of entries that the agent was to carry on. Unit: {@code {entry}}. */
+    /** Number of entries that the agent received to forward. Unit: {@code {entry}}. */
     public static LongCounterBuilder multicastEntries(Meter meter) {
         return meter.counterBuilder(MULTICAST_ENTRIES.name()).setUnit(MULTICAST_ENTRIES.unit()).setDescription(MULTICAST_ENTRIES.brief());
     }
 
-    /** Number of received datagrams that have the agent carry entries on. Unit: {@code {datagram}}. */
+    /** Number of received datagrams with entries for the agent to forward. Unit: {@code {datagram}}. */
     public static LongCounterBuilder multicastJobs(Meter meter) {
         return meter.counterBuilder(MULTICAST_JOBS.name()).setUnit(MULTICAST_JOBS.unit()).setDescription(MULTICAST_JOBS.brief());
     }
@@ -1692,92 +1692,92 @@ public final class MurmurMetrics {
         return meter.counterBuilder(NETWORK_DATAGRAMS.name()).setUnit(NETWORK_DATAGRAMS.unit()).setDescription(NETWORK_DATAGRAMS.brief());
     }
 
-    /** Bytes of the datagrams sent or received. Unit: {@code By}. */
+    /** Number of bytes sent or received in datagrams. Unit: {@code By}. */
     public static LongCounterBuilder networkIo(Meter meter) {
         return meter.counterBuilder(NETWORK_IO.name()).setUnit(NETWORK_IO.unit()).setDescription(NETWORK_IO.brief());
     }
 
-    /** Number of datagrams left unsent to keep the agent's bound. Unit: {@code {datagram}}. */
+    /** Number of datagrams held back by the agent's rate limit. Unit: {@code {datagram}}. */
     public static LongCounterBuilder networkThrottles(Meter meter) {
         return meter.counterBuilder(NETWORK_THROTTLES.name()).setUnit(NETWORK_THROTTLES.unit()).setDescription(NETWORK_THROTTLES.brief());
     }
 
-    /** For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set. Unit: {@code s}. */
+    /** Time until the agent's passport (signed identity) expires, or 0 without a valid one. Reported only if `security.passport` is set. Unit: {@code s}. */
     public static LongGaugeBuilder passportRemaining(Meter meter) {
         return meter.gaugeBuilder(PASSPORT_REMAINING.name()).ofLongs().setUnit(PASSPORT_REMAINING.unit()).setDescription(PASSPORT_REMAINING.brief());
     }
 
-    /** Duration of the probes of the failure detector. Unit: {@code s}. */
+    /** Duration of failure detector probes. Unit: {@code s}. */
     public static DoubleHistogramBuilder probeDuration(Meter meter) {
         return meter.histogramBuilder(PROBE_DURATION.name()).setUnit(PROBE_DURATION.unit()).setDescription(PROBE_DURATION.brief());
     }
 
-    /** Number of probes of the failure detector that are over. Unit: {@code {probe}}. */
+    /** Number of completed failure detector probes. Unit: {@code {probe}}. */
     public static LongCounterBuilder probes(Meter meter) {
         return meter.counterBuilder(PROBES.name()).setUnit(PROBES.unit()).setDescription(PROBES.brief());
     }
 
-    /** Number of questions without a result that the agent knows. Unit: {@code {question}}. */
+    /** Number of open questions known to the agent. Unit: {@code {question}}. */
     public static LongGaugeBuilder questionOpen(Meter meter) {
         return meter.gaugeBuilder(QUESTION_OPEN.name()).ofLongs().setUnit(QUESTION_OPEN.unit()).setDescription(QUESTION_OPEN.brief());
     }
 
-    /** Number of questions that ended. Unit: {@code {question}}. */
+    /** Number of questions closed. Unit: {@code {question}}. */
     public static LongCounterBuilder questionResults(Meter meter) {
         return meter.counterBuilder(QUESTION_RESULTS.name()).setUnit(QUESTION_RESULTS.unit()).setDescription(QUESTION_RESULTS.brief());
     }
 
-    /** Number of questions that the agent answered as a voter. Unit: {@code {question}}. */
+    /** Number of questions on which the agent voted. Unit: {@code {question}}. */
     public static LongCounterBuilder questionVotes(Meter meter) {
         return meter.counterBuilder(QUESTION_VOTES.name()).setUnit(QUESTION_VOTES.unit()).setDescription(QUESTION_VOTES.brief());
     }
 
-    /** Number of services beside the agent; only told if it has any. Unit: {@code {service}}. */
+    /** Number of services registered with the agent. Reported only if it has any. Unit: {@code {service}}. */
     public static LongGaugeBuilder serviceInstances(Meter meter) {
         return meter.gaugeBuilder(SERVICE_INSTANCES.name()).ofLongs().setUnit(SERVICE_INSTANCES.unit()).setDescription(SERVICE_INSTANCES.brief());
     }
 
-    /** Number of tombstones dropped. Unit: {@code {tombstone}}. */
+    /** Number of tombstones collected. Unit: {@code {tombstone}}. */
     public static LongCounterBuilder stateCollected(Meter meter) {
         return meter.counterBuilder(STATE_COLLECTED.name()).setUnit(STATE_COLLECTED.unit()).setDescription(STATE_COLLECTED.brief());
     }
 
-    /** Number of collections of tombstones. Unit: {@code {collection}}. */
+    /** Number of tombstone collections. Unit: {@code {collection}}. */
     public static LongCounterBuilder stateCollections(Meter meter) {
         return meter.counterBuilder(STATE_COLLECTIONS.name()).setUnit(STATE_COLLECTIONS.unit()).setDescription(STATE_COLLECTIONS.brief());
     }
 
-    /** Number of received entries. Unit: {@code {entry}}. */
+    /** Number of entries received from peers. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateMerges(Meter meter) {
         return meter.counterBuilder(STATE_MERGES.name()).setUnit(STATE_MERGES.unit()).setDescription(STATE_MERGES.brief());
     }
 
-    /** Number of entries in the replicated state, tombstones included. Unit: {@code {entry}}. */
+    /** Number of entries in the replicated state, including tombstones. Unit: {@code {entry}}. */
     public static LongUpDownCounterBuilder stateSize(Meter meter) {
         return meter.upDownCounterBuilder(STATE_SIZE.name()).setUnit(STATE_SIZE.unit()).setDescription(STATE_SIZE.brief());
     }
 
-    /** Bytes of the entries in the replicated state. Unit: {@code By}. */
+    /** Total size of the entries in the replicated state. Unit: {@code By}. */
     public static LongUpDownCounterBuilder stateUsage(Meter meter) {
         return meter.upDownCounterBuilder(STATE_USAGE.name()).setUnit(STATE_USAGE.unit()).setDescription(STATE_USAGE.brief());
     }
 
-    /** Number of writes asked for by the agent's application. Unit: {@code {entry}}. */
+    /** Number of writes requested by the agent's application. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateWrites(Meter meter) {
         return meter.counterBuilder(STATE_WRITES.name()).setUnit(STATE_WRITES.unit()).setDescription(STATE_WRITES.brief());
     }
 
-    /** Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are. Unit: {@code {pattern}}. */
+    /** Number of patterns that the agent detects in the swarm. Reported only for kinds that are present. Unit: {@code {pattern}}. */
     public static LongGaugeBuilder swarmPatterns(Meter meter) {
         return meter.gaugeBuilder(SWARM_PATTERNS.name()).ofLongs().setUnit(SWARM_PATTERNS.unit()).setDescription(SWARM_PATTERNS.brief());
     }
 
-    /** Number of trace contexts that came with an entry that was news or with a write. Unit: {@code {context}}. */
+    /** Number of trace contexts that arrived with a new entry or a write. Unit: {@code {context}}. */
     public static LongCounterBuilder traceContexts(Meter meter) {
         return meter.counterBuilder(TRACE_CONTEXTS.name()).setUnit(TRACE_CONTEXTS.unit()).setDescription(TRACE_CONTEXTS.brief());
     }
 
-    /** Number of received datagrams that are not of this protocol. Unit: {@code {datagram}}. */
+    /** Number of received datagrams rejected as malformed or of an unsupported protocol version. Unit: {@code {datagram}}. */
     public static LongCounterBuilder wireRefusals(Meter meter) {
         return meter.counterBuilder(WIRE_REFUSALS.name()).setUnit(WIRE_REFUSALS.unit()).setDescription(WIRE_REFUSALS.brief());
     }

@@ -1,8 +1,8 @@
 package io.murmur.schema;
 
-/** All that the registry declares. Generated from it. */
+/** All declarations of the registry. Generated from it; do not edit. */
 public final class MurmurSchema {
-    /** Of this version of the registry. */
+    /** The registry's schema URL. */
     public static final String URL = "https://murmur.invalid/schemas/0.1.0";
 
     public static final Schema SCHEMA =

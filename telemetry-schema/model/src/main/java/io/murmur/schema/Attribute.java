@@ -7,22 +7,22 @@ import java.util.List;
  * A declared attribute.
  *
  * @param key its name and type
- * @param values the values of an enumeration; empty for any other attribute
+ * @param values the members of an enum; empty for other attributes
  */
 public record Attribute(AttributeKey<?> key, List<String> values, Stability stability) {
-    /** The value that OpenTelemetry's own enumerations have for all others. */
+    /** The catch-all value of OpenTelemetry's open enums. */
     private static final String OTHER = "_OTHER";
 
     public String name() {
         return key.getKey();
     }
 
-    /** Returns whether this is an enumeration that knows all its values. */
+    /** Returns whether this is an enum without a catch-all value. */
     public boolean closed() {
         return !values.isEmpty() && !values.contains(OTHER);
     }
 
-    /** Returns whether the attribute may have a value. */
+    /** Returns whether a value is allowed for this attribute. */
     public boolean allows(Object value) {
         return !closed() || (value instanceof String text && values.contains(text));
     }

@@ -3,11 +3,11 @@ package io.murmur.schema;
 import java.util.List;
 
 /**
- * What of a metric belongs to the small set that every agent tells unless it is asked for more.
+ * How a metric is exported in the basic set, which every agent exports by default.
  *
- * @param by the attributes that tell its series apart; what differs in others counts together
- * @param only the values of those attributes that are told; empty for all
- * @param bounds of the buckets of a histogram
+ * @param by the attributes to retain; series that differ only in others are aggregated
+ * @param only the values of those attributes to export; empty for all
+ * @param bounds the bucket bounds of a histogram
  */
 public record Basic(List<String> by, List<String> only, List<Double> bounds) {
     public Basic {

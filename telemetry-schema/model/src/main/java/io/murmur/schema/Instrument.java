@@ -2,14 +2,14 @@ package io.murmur.schema;
 
 import java.util.Locale;
 
-/** The kinds of instruments, whether they are recorded or observed. */
+/** The kinds of instruments, synchronous or observable. */
 public enum Instrument {
     COUNTER,
     UPDOWNCOUNTER,
     GAUGE,
     HISTOGRAM;
 
-    /** Returns the kind as a registry writes it. */
+    /** Returns the name used in a registry. */
     public String value() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,13 +1,13 @@
 package io.murmur.schema;
 
-/** Whether a signal must carry an attribute. */
+/** When a signal must have an attribute. */
 public enum Requirement {
     /** Always. */
     REQUIRED,
-    /** If the condition holds that the registry states. */
+    /** If the registry's condition is met. */
     CONDITIONALLY_REQUIRED,
     /** By default. */
     RECOMMENDED,
-    /** Only if it is configured. */
+    /** Only if configured. */
     OPT_IN
 }

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /**
  * All declarations of a registry.
  *
- * @param namespace the first part of the names that it defines itself; it borrows others from OpenTelemetry
- * @param imported every known attribute of OpenTelemetry, whether a declaration refers to it or not
+ * @param namespace the prefix of the names that it defines; all others are imported from OpenTelemetry
+ * @param imported all imported attributes, referenced or not
  */
 public record Schema(
         String url,
@@ -20,7 +20,7 @@ public record Schema(
         List<Entity> entities,
         List<Attribute> imported) {
 
-    /** Returns whether the registry declares a name itself, and does not borrow it. */
+    /** Returns whether the registry defines a name rather than importing it. */
     public boolean owns(String name) {
         return name.startsWith(namespace);
     }
@@ -29,7 +29,7 @@ public record Schema(
         return Stream.of(metrics, spans, events).flatMap(List::stream);
     }
 
-    /** Returns every attribute once, by its name. */
+    /** Returns all attributes by name. */
     public Map<String, Attribute> attributes() {
         Map<String, Attribute> attributes = new LinkedHashMap<>();
         Stream.concat(

@@ -5,12 +5,12 @@ import java.util.List;
 
 /** A declared signal. */
 public sealed interface Signal {
-    /** Returns the name. It is unique among the signals of a kind. */
+    /** Returns the name, which is unique among signals of the same kind. */
     String name();
 
     Stability stability();
 
-    /** Returns the types of entities that the signal may be about. Each signal is about one of them. */
+    /** Returns the associated entity types. An emitted signal belongs to one of them. */
     List<String> entities();
 
     List<Use> attributes();
@@ -35,8 +35,8 @@ public sealed interface Signal {
     /**
      * A span.
      *
-     * @param name its type in the registry, which it does not carry itself
-     * @param title the name that it carries, with attributes in braces
+     * @param name its type in the registry, which is not emitted
+     * @param title its emitted name, with attribute placeholders in braces
      */
     record Span(
             String name,

@@ -2,7 +2,7 @@ package io.murmur.schema;
 
 import java.util.Locale;
 
-/** How far a definition may still change, in OpenTelemetry's words. */
+/** OpenTelemetry's stability levels. */
 public enum Stability {
     DEVELOPMENT,
     ALPHA,
@@ -10,15 +10,15 @@ public enum Stability {
     RELEASE_CANDIDATE,
     STABLE;
 
-    /** As a registry writes it. */
+    /** Returns the name used in a registry. */
     public String value() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * The stability of a word.
+     * Parses a stability level.
      *
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if the name is unknown
      */
     public static Stability of(String value) {
         return valueOf(value.toUpperCase(Locale.ROOT));

@@ -1,9 +1,9 @@
 /**
- * A resolved registry of signals: a {@link io.murmur.schema.Schema} of metrics, spans, events and entities with the
- * attributes that they may carry.
+ * The model of a resolved registry. A {@link io.murmur.schema.Schema} contains metrics, spans, events and entities with
+ * their attributes.
  *
- * <p>There are two ways to get one, with equal results. The schema's tools read it from the files of a registry. The
- * Java that is generated from Murmur's registry has it as a constant, so that signals can be checked without files.
+ * <p>The schema tools read one from a registry's files. The Java generated from Murmur's registry has an equal one as a
+ * constant, so signals can be checked without those files.
  */
 @NullMarked
 package io.murmur.schema;

@@ -1,11 +1,11 @@
 /**
- * The names of every signal Murmur emits, generated from the registry beside this module, so that code, dashboards and
- * alerts cannot disagree on them.
+ * Generated constants for every signal that Murmur emits. Dashboards and alerts are generated from the same registry,
+ * so their names always match the code.
  *
- * <p>Generated are {@link io.murmur.schema.MurmurAttributes} (keys and the values of enumerations),
+ * <p>The generated classes are {@link io.murmur.schema.MurmurAttributes} (keys and enum values),
  * {@link io.murmur.schema.MurmurMetrics} (definitions and instrument builders), {@link io.murmur.schema.MurmurSpans},
- * {@link io.murmur.schema.MurmurEvents}, {@link io.murmur.schema.MurmurEntities}, and all of it together as
- * {@link io.murmur.schema.MurmurSchema#SCHEMA}; the types of definitions are the model's.
+ * {@link io.murmur.schema.MurmurEvents} and {@link io.murmur.schema.MurmurEntities}.
+ * {@link io.murmur.schema.MurmurSchema#SCHEMA} combines them, using the types of the model module.
  */
 @NullMarked
 package io.murmur.schema;

@@ -28,9 +28,9 @@ class MurmurSchemaTest {
                         .toList());
     }
 
-    /** So it does not matter which of the two a check goes by. */
+    /** A check may therefore use either. */
     @Test
-    void whatIsGeneratedIsWhatTheToolsReadFromTheRegistry() throws IOException {
+    void theGeneratedSchemaEqualsTheOneReadFromFiles() throws IOException {
         Schema read = Resolved.schema(Checked.read(Path.of("../registry")));
 
         assertEquals(lines(read), lines(MurmurSchema.SCHEMA));

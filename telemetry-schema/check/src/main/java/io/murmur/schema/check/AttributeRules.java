@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Finds what is wrong with one attribute. */
+/** Validates one attribute of a sample. */
 final class AttributeRules {
     private static final String KEY = "attribute_key";
 
@@ -20,9 +20,9 @@ final class AttributeRules {
         this.names = new NameRules(declared.attributes());
     }
 
-    List<Finding> check(Sample.Attribute told, Subject subject) {
+    List<Finding> check(Sample.Attribute emitted, Subject subject) {
         List<Finding> findings = new ArrayList<>();
-        String name = told.name();
+        String name = emitted.name();
         Attribute attribute = declared.attribute(name);
         if (attribute == null) {
             String message = "Attribute '%s' does not exist in the registry.".formatted(name);
@@ -33,8 +33,8 @@ final class AttributeRules {
                 findings.add(subject.finding(FindingId.ATTRIBUTE_NOT_DECLARED, message, Map.of(KEY, name)));
             }
             stability(attribute, subject, findings);
-            type(attribute, told, subject, findings);
-            value(attribute, told, subject, findings);
+            type(attribute, emitted, subject, findings);
+            value(attribute, emitted, subject, findings);
         }
         findings.addAll(names.attribute(name, subject));
         return List.copyOf(findings);
@@ -50,8 +50,8 @@ final class AttributeRules {
         }
     }
 
-    private static void type(Attribute attribute, Sample.Attribute told, Subject subject, List<Finding> findings) {
-        String type = told.type();
+    private static void type(Attribute attribute, Sample.Attribute emitted, Subject subject, List<Finding> findings) {
+        String type = emitted.type();
         if (type == null) {
             return;
         }
@@ -60,40 +60,40 @@ final class AttributeRules {
                 findings.add(subject.finding(
                         FindingId.TYPE_MISMATCH,
                         "Enum attribute '%s' has type '%s'. Enum value type should be 'string' or 'int'."
-                                .formatted(told.name(), type),
-                        Map.of(KEY, told.name(), "attribute_type", type)));
+                                .formatted(emitted.name(), type),
+                        Map.of(KEY, emitted.name(), "attribute_type", type)));
             }
             return;
         }
         String expected = type(attribute.key().getType());
-        // some write a whole number of a double attribute as an int
+        // Some emitters write an integral value of a double attribute as an int.
         boolean whole = expected.equals(type.replace("int", "double"));
         if (!expected.equals(type) && !expected.equals("any") && !whole) {
             findings.add(subject.finding(
                     FindingId.TYPE_MISMATCH,
-                    "Attribute '%s' has type '%s'. Type should be '%s'.".formatted(told.name(), type, expected),
-                    Map.of(KEY, told.name(), "attribute_type", type, "expected", expected)));
+                    "Attribute '%s' has type '%s'. Type should be '%s'.".formatted(emitted.name(), type, expected),
+                    Map.of(KEY, emitted.name(), "attribute_type", type, "expected", expected)));
         }
     }
 
     /**
-     * Checks the value of an enumeration. An enumeration of this registry knows all its values. Weaver takes any
-     * enumeration for open, and its configuration makes it agree.
+     * Checks an enum value. This registry's enums are closed. Weaver treats all enums as open, so {@code .weaver.toml}
+     * raises its level to match.
      */
-    private void value(Attribute attribute, Sample.Attribute told, Subject subject, List<Finding> findings) {
-        Object value = told.value();
+    private void value(Attribute attribute, Sample.Attribute emitted, Subject subject, List<Finding> findings) {
+        Object value = emitted.value();
         boolean scalar = value instanceof String || value instanceof Long;
         if (!attribute.values().isEmpty() && scalar && !attribute.values().contains(value)) {
             boolean own = declared.schema().owns(attribute.name());
             findings.add(subject.finding(
                     FindingId.UNDEFINED_ENUM_VARIANT,
                     own ? Level.VIOLATION : FindingId.UNDEFINED_ENUM_VARIANT.level(),
-                    "Enum attribute '%s' has value '%s' which is not documented.".formatted(told.name(), value),
-                    Map.of(KEY, told.name(), "attribute_value", Objects.requireNonNull(value))));
+                    "Enum attribute '%s' has value '%s' which is not documented.".formatted(emitted.name(), value),
+                    Map.of(KEY, emitted.name(), "attribute_value", Objects.requireNonNull(value))));
         }
     }
 
-    /** Returns a type as a registry writes it. */
+    /** Returns the registry's name for a type. */
     private static String type(AttributeType type) {
         return switch (type) {
             case STRING -> "string";

@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How much of a schema was exercised: every signal and entity, every attribute that it declares, and every value of a
- * closed enumeration there. Signals that are borrowed from OpenTelemetry do not count, since libraries emit them. This
- * is stricter than Weaver's figure. Weaver counts an attribute as seen if any signal carried it, and counts neither
- * spans nor values.
+ * Tracks how much of a schema was exercised: each signal and entity, each of its attributes, and each value of its
+ * closed enums. Imported signals are excluded, because libraries emit them. This is stricter than Weaver, which counts
+ * an attribute as seen on any signal, and counts neither spans nor values.
  */
 public final class Coverage {
     private final Declarations declarations;
@@ -32,57 +31,57 @@ public final class Coverage {
                 .forEach(entity -> declare(label(entity), entity.attributes()));
     }
 
-    /** Returns what is declared and was never emitted, in the order of the registry. */
+    /** Returns the declarations that were never emitted, in registry order. */
     public List<String> missing() {
         return declared.stream().filter(item -> !seen.contains(item)).toList();
     }
 
-    /** Returns what was exercised, in the order of the registry, as {@link #join} takes it. */
+    /** Returns the exercised declarations in registry order, in the form that {@link #join} accepts. */
     public List<String> exercised() {
         return declared.stream().filter(seen::contains).toList();
     }
 
-    /** Returns the share that was emitted, 0 to 1. */
+    /** Returns the exercised fraction, 0 to 1. */
     public double share() {
         return declared.isEmpty() ? 1 : 1 - (double) missing().size() / declared.size();
     }
 
-    /** Adds what another coverage of this schema has seen. Undeclared names are left out. */
+    /** Merges another coverage of this schema. Ignores undeclared names. */
     public void join(Collection<String> exercised) {
         exercised.stream().filter(declared::contains).forEach(seen::add);
     }
 
-    /** Notes what a sample exercises. */
+    /** Records the declarations that a sample exercises. */
     public void saw(Sample sample) {
         switch (sample) {
-            case Sample.Metric told -> {
-                Signal.Metric metric = declarations.metric(told.name());
+            case Sample.Metric emitted -> {
+                Signal.Metric metric = declarations.metric(emitted.name());
                 if (metric != null) {
-                    told.points().stream()
+                    emitted.points().stream()
                             .filter(point -> counted(metric, point))
                             .forEach(point -> saw(label(metric), point.attributes()));
                 }
             }
-            case Sample.Span told -> {
-                Signal.Span span = declarations.span(told);
+            case Sample.Span emitted -> {
+                Signal.Span span = declarations.span(emitted);
                 if (span != null) {
-                    saw(label(span), told.attributes());
+                    saw(label(span), emitted.attributes());
                 }
-                told.events().forEach(this::saw);
+                emitted.events().forEach(this::saw);
             }
-            case Sample.SpanEvent told -> event(told.name(), told.attributes());
-            case Sample.Log told -> event(told.eventName(), told.attributes());
-            case Sample.Resource told ->
+            case Sample.SpanEvent emitted -> event(emitted.name(), emitted.attributes());
+            case Sample.Log emitted -> event(emitted.eventName(), emitted.attributes());
+            case Sample.Resource emitted ->
                 declarations.schema().entities().stream()
-                        .filter(entity -> isTold(entity, told))
-                        .forEach(entity -> saw(label(entity), told.attributes()));
+                        .filter(entity -> identifies(entity, emitted))
+                        .forEach(entity -> saw(label(entity), emitted.attributes()));
             case Sample.Scope _, Sample.Attribute _, Sample.SpanLink _, Sample.Point _, Sample.Exemplar _ -> {
-                // declared nowhere by itself
+                // Covered as part of the enclosing signal, if at all.
             }
         }
     }
 
-    /** Returns whether a metric has counted anything. A counter at zero has not. */
+    /** Returns false for a counter at zero, which does not count as exercised. */
     private static boolean counted(Signal.Metric metric, Sample.Point point) {
         return metric.instrument() != Instrument.COUNTER
                 || !(point instanceof Sample.NumberPoint number)
@@ -90,22 +89,23 @@ public final class Coverage {
                 || number.value().doubleValue() != 0;
     }
 
-    private void event(String name, List<Sample.Attribute> told) {
+    private void event(String name, List<Sample.Attribute> emitted) {
         Signal.Event event = declarations.event(name);
         if (event != null) {
-            saw(label(event), told);
+            saw(label(event), emitted);
         }
     }
 
-    private static boolean isTold(Entity entity, Sample.Resource resource) {
+    private static boolean identifies(Entity entity, Sample.Resource resource) {
         return entity.identity().stream()
                 .allMatch(use -> resource.attributes().stream()
-                        .anyMatch(told -> told.name().equals(use.attribute().name())));
+                        .anyMatch(
+                                emitted -> emitted.name().equals(use.attribute().name())));
     }
 
-    private void saw(String label, List<Sample.Attribute> told) {
+    private void saw(String label, List<Sample.Attribute> emitted) {
         see(label);
-        for (Sample.Attribute attribute : told) {
+        for (Sample.Attribute attribute : emitted) {
             see(label + " " + attribute.name());
             see(label + " " + attribute.name() + "=" + attribute.value());
         }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps what the tests of one module exercised of the registry. Each test class has a file in the module's folder. A
- * later module of the same build adds them up.
+ * Persists the registry coverage of one module's tests, in one file per test class. The coverage module merges the logs
+ * of a build.
  */
 public final class CoverageLog {
     private static final String SUFFIX = ".txt";
@@ -20,23 +20,23 @@ public final class CoverageLog {
     private final Path folder;
 
     /**
-     * Makes the log.
+     * Creates a log.
      *
-     * @param folder where the files go; it is made when something is written
+     * @param folder created on the first write
      */
     public CoverageLog(Path folder) {
         this.folder = folder;
     }
 
-    /** Replaces what an earlier run of these tests exercised. */
+    /** Replaces the recorded coverage of a test class. */
     public void write(String tests, Collection<String> exercised) throws IOException {
         Files.createDirectories(folder);
         Files.write(folder.resolve(tests + SUFFIX), exercised);
     }
 
     /**
-     * Returns what was exercised since a time. It is empty if no test has written since, so files of an earlier build
-     * do not count.
+     * Returns the coverage written since an instant, or empty if there is none. This excludes files from earlier
+     * builds.
      */
     public Optional<List<String>> read(Instant since) throws IOException {
         if (!Files.isDirectory(folder)) {

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up in a schema what samples carry. */
+/** Looks up the declarations of samples in a schema. */
 final class Declarations {
     private final Schema schema;
     private final Map<String, Attribute> attributes;
@@ -59,19 +59,19 @@ final class Declarations {
     }
 
     /**
-     * Returns the declaration of a span, or null. Its kind must be the same, and the span's attributes must make its
-     * name.
+     * Returns a span's declaration, or null. The kind must match, and so must the name after substituting the span's
+     * attributes.
      */
-    Signal.@Nullable Span span(Sample.Span told) {
+    Signal.@Nullable Span span(Sample.Span emitted) {
         for (Signal.Span span : schema.spans()) {
-            if (span.kind() == told.spanKind() && title(span, told).equals(told.name())) {
+            if (span.kind() == emitted.spanKind() && title(span, emitted).equals(emitted.name())) {
                 return span;
             }
         }
         return null;
     }
 
-    private static String title(Signal.Span span, Sample.Span told) {
+    private static String title(Signal.Span span, Sample.Span emitted) {
         String title = span.title();
         if (title.indexOf('{') < 0) {
             return title;
@@ -80,14 +80,14 @@ final class Declarations {
             String name = use.attribute().name();
             String placeholder = "{" + name + "}";
             if (title.contains(placeholder)) {
-                title = title.replace(placeholder, value(told.attributes(), name));
+                title = title.replace(placeholder, value(emitted.attributes(), name));
             }
         }
         return title;
     }
 
-    private static String value(List<Sample.Attribute> told, String name) {
-        return told.stream()
+    private static String value(List<Sample.Attribute> emitted, String name) {
+        return emitted.stream()
                 .filter(attribute -> attribute.name().equals(name))
                 .map(attribute -> String.valueOf(attribute.value()))
                 .findFirst()

@@ -8,11 +8,11 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import java.util.List;
 
-/** Makes attributes with allowed values, for signals that must be as declared. */
+/** Builds valid example attributes for declared signals. */
 public final class Examples {
     private Examples() {}
 
-    /** Returns how many sets of attributes it takes to have every value of every enumeration. */
+    /** Returns the number of attribute sets needed to cover every enum value. */
     public static int turns(List<Use> uses) {
         return uses.stream()
                 .mapToInt(use -> Math.max(1, use.attribute().values().size()))
@@ -21,9 +21,9 @@ public final class Examples {
     }
 
     /**
-     * Returns all attributes that a signal or an entity declares.
+     * Returns example values for all attributes of a signal or an entity.
      *
-     * @param turn selects the value of each enumeration, from 0; after the last value comes the first again
+     * @param turn the index of each enum's value, modulo its number of values
      */
     public static Attributes attributes(List<Use> uses, int turn) {
         AttributesBuilder builder = Attributes.builder();
@@ -31,7 +31,7 @@ public final class Examples {
         return builder.build();
     }
 
-    /** Returns a resource that is every entity at once. */
+    /** Returns resource attributes that satisfy every entity. */
     public static Attributes resource(Schema schema) {
         AttributesBuilder builder = Attributes.builder();
         schema.entities().forEach(entity -> builder.putAll(attributes(entity.attributes(), 0)));

@@ -4,10 +4,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One remark on an emitted signal.
+ * One finding about an emitted signal.
  *
- * @param context what the message says, by the names that Weaver gives it: strings, or lists of strings
- * @param signalType span, metric, log or resource; null if it is about none of them
+ * @param context the message's arguments (strings or lists of strings), under Weaver's names
+ * @param signalType span, metric, log or resource; null for anything else
  * @param signalName the name of the metric, span or event; null for a resource
  */
 public record Finding(
@@ -18,7 +18,7 @@ public record Finding(
         @Nullable String signalType,
         @Nullable String signalName) {
 
-    /** Returns whether the signal was not as it is declared. */
+    /** Returns whether the signal violates its declaration. */
     public boolean violation() {
         return level == Level.VIOLATION;
     }

@@ -6,26 +6,26 @@ import static io.murmur.schema.check.Level.VIOLATION;
 
 import java.util.Locale;
 
-/** The kinds of findings: those of Weaver's live-check, and two of our own. */
+/** The kinds of findings: those of Weaver's live-check, plus two of our own. */
 public enum FindingId {
-    /** A metric of this name is not declared. */
+    /** The metric is not declared. */
     MISSING_METRIC(VIOLATION),
-    /** An event of this name is not declared. */
+    /** The event is not declared. */
     MISSING_EVENT(VIOLATION),
-    /** A span of this name and kind is not declared. Ours: Weaver does not look spans up. */
+    /** No span with this name and kind is declared. Not in Weaver, which does not look up spans. */
     MISSING_SPAN(VIOLATION),
-    /** No attribute of this name exists. */
+    /** The attribute is not defined. */
     MISSING_ATTRIBUTE(VIOLATION),
-    /** The attribute exists, but not for what carries it. Ours: Weaver lets any signal carry any attribute. */
+    /** The attribute is defined, but not for this signal. Not in Weaver, which allows any attribute on any signal. */
     ATTRIBUTE_NOT_DECLARED(VIOLATION),
-    /** The value is of another type. */
+    /** The value has the wrong type. */
     TYPE_MISMATCH(VIOLATION),
-    /** The value is none of the enumeration. */
+    /** The value is not a member of the enum. */
     UNDEFINED_ENUM_VARIANT(INFORMATION),
-    /** The metric comes from another instrument, or one of other numbers. */
+    /** The metric has the wrong instrument or value type. */
     UNEXPECTED_INSTRUMENT(VIOLATION),
     UNIT_MISMATCH(VIOLATION),
-    /** What is declared may still change. */
+    /** The declaration may still change. */
     NOT_STABLE(IMPROVEMENT),
 
     REQUIRED_ATTRIBUTE_NOT_PRESENT(VIOLATION),
@@ -33,21 +33,21 @@ public enum FindingId {
     RECOMMENDED_ATTRIBUTE_NOT_PRESENT(IMPROVEMENT),
     OPT_IN_ATTRIBUTE_NOT_PRESENT(INFORMATION),
 
-    /** The resource does not say what an entity must. */
+    /** The resource lacks an entity's required attribute. */
     ENTITY_REQUIRED_ATTRIBUTE_NOT_PRESENT(VIOLATION),
     ENTITY_CONDITIONALLY_REQUIRED_ATTRIBUTE_NOT_PRESENT(INFORMATION),
     ENTITY_RECOMMENDED_ATTRIBUTE_NOT_PRESENT(IMPROVEMENT),
     ENTITY_OPT_IN_ATTRIBUTE_NOT_PRESENT(INFORMATION),
-    /** The resource is none of the entities that the signal may be told of. */
+    /** The resource matches none of the signal's associated entities. */
     ENTITY_ASSOCIATION_NOT_SATISFIED(VIOLATION),
 
-    /** The name of an attribute has no dot. */
+    /** An attribute name has no dot. */
     MISSING_NAMESPACE(IMPROVEMENT),
-    /** The name of an attribute or metric is not made as names are. */
+    /** An attribute or metric name violates the naming rules. */
     INVALID_FORMAT(VIOLATION),
-    /** The namespace of an attribute is itself an attribute. */
+    /** An attribute's namespace is itself an attribute. */
     ILLEGAL_NAMESPACE(VIOLATION),
-    /** An attribute that does not exist is in a namespace that does. */
+    /** An undefined attribute uses an existing namespace. */
     EXTENDS_NAMESPACE(INFORMATION);
 
     private final Level level;
@@ -56,12 +56,12 @@ public enum FindingId {
         this.level = level;
     }
 
-    /** Returns the usual level of such findings. A single one may have another level. */
+    /** Returns the default level, which an individual finding may override. */
     public Level level() {
         return level;
     }
 
-    /** Returns the name in reports. */
+    /** Returns the name used in reports. */
     public String value() {
         return name().toLowerCase(Locale.ROOT);
     }

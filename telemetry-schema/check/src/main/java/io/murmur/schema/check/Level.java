@@ -2,16 +2,16 @@ package io.murmur.schema.check;
 
 import java.util.Locale;
 
-/** How much a finding matters, with the least first. */
+/** The severity of a finding, in ascending order. */
 public enum Level {
-    /** Nothing has to be done. */
+    /** No action is needed. */
     INFORMATION,
-    /** It would be better otherwise. */
+    /** A suggested improvement. */
     IMPROVEMENT,
-    /** What was emitted is not as it was declared. */
+    /** The signal violates its declaration. */
     VIOLATION;
 
-    /** Returns the name in reports. */
+    /** Returns the name used in reports. */
     public String value() {
         return name().toLowerCase(Locale.ROOT);
     }

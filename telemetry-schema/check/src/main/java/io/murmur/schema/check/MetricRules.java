@@ -6,16 +6,15 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds what is wrong with a metric, apart from its attributes. */
+/** Validates a metric's instrument and unit. */
 final class MetricRules {
     private MetricRules() {}
 
     /**
-     * Checks the instrument, which is its kind and the type of its numbers. A histogram does not tell that type, since
-     * it holds sums.
+     * Checks the instrument's kind and value type. A histogram contains only sums, so its value type cannot be checked.
      */
-    static Optional<Finding> instrument(Signal.Metric metric, Sample.Metric told, Subject subject) {
-        String found = told.instrument();
+    static Optional<Finding> instrument(Signal.Metric metric, Sample.Metric emitted, Subject subject) {
+        String found = emitted.instrument();
         if (Arrays.stream(Instrument.values()).noneMatch(known -> known.value().equals(found))) {
             String message = "Instrument '%s' is not supported".formatted(found);
             return Optional.of(subject.finding(FindingId.UNEXPECTED_INSTRUMENT, message, Map.of("instrument", found)));
@@ -24,7 +23,7 @@ final class MetricRules {
         if (!expected.equals(found)) {
             return Optional.of(unexpected(found, expected, subject));
         }
-        if (told.points().stream().anyMatch(point -> isOther(point, metric))) {
+        if (emitted.points().stream().anyMatch(point -> isOther(point, metric))) {
             String numbers = metric.floating() ? " of doubles" : " of integers";
             String others = metric.floating() ? " of integers" : " of doubles";
             return Optional.of(unexpected(found + others, expected + numbers, subject));
@@ -47,16 +46,16 @@ final class MetricRules {
     /**
      * Checks the unit.
      *
-     * @param own whether this registry declares the metric; a library emits a borrowed one
+     * @param own whether this registry defines the metric; imported metrics are emitted by libraries
      */
-    static Optional<Finding> unit(Signal.Metric metric, boolean own, Sample.Metric told, Subject subject) {
-        if (metric.unit().equals(told.unit())) {
+    static Optional<Finding> unit(Signal.Metric metric, boolean own, Sample.Metric emitted, Subject subject) {
+        if (metric.unit().equals(emitted.unit())) {
             return Optional.empty();
         }
         return Optional.of(subject.finding(
                 FindingId.UNIT_MISMATCH,
                 own ? FindingId.UNIT_MISMATCH.level() : Level.INFORMATION,
-                "Unit should be '%s', but found '%s'.".formatted(metric.unit(), told.unit()),
-                Map.of("unit", told.unit(), "expected", metric.unit())));
+                "Unit should be '%s', but found '%s'.".formatted(metric.unit(), emitted.unit()),
+                Map.of("unit", emitted.unit(), "expected", metric.unit())));
     }
 }

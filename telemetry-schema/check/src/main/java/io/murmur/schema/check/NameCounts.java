@@ -4,15 +4,15 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts how often each name was seen. The number of names is bounded, whatever is sent. */
+/** Counts occurrences of a bounded number of names. */
 final class NameCounts {
     private static final int NAMES_MAX = 10_000;
-    /** The name under which all further names are counted. */
+    /** Names beyond the limit are counted under this one. */
     private static final String OTHERS = "(others)";
 
     private final Map<String, Long> counts = new TreeMap<>();
 
-    /** Lists a name even if it is never seen. */
+    /** Includes a name even if it never occurs. */
     void declare(String name) {
         counts.put(name, 0L);
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Checks names by the rules of OpenTelemetry that Weaver's live-check applies by default. */
+/** Checks names against OpenTelemetry's rules, as Weaver's live-check does by default. */
 final class NameRules {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*([._][a-z0-9]+)*");
 
@@ -19,7 +19,7 @@ final class NameRules {
         attributes.forEach(name -> namespaces.addAll(namespaces(name)));
     }
 
-    /** Returns findings about the name of an attribute, whether it is declared or not. */
+    /** Checks an attribute name, declared or not. */
     List<Finding> attribute(String name, Subject subject) {
         List<Finding> findings = new ArrayList<>();
         if (name.indexOf('.') < 0) {
@@ -51,7 +51,7 @@ final class NameRules {
         return findings;
     }
 
-    /** Returns findings about the name of a metric. */
+    /** Checks a metric name. */
     static List<Finding> metric(String name, Subject subject) {
         if (NAME.matcher(name).matches()) {
             return List.of();
@@ -64,7 +64,7 @@ final class NameRules {
         return Map.of("attribute_key", name);
     }
 
-    /** Returns the parts of a name before its dots, with the widest first. */
+    /** Returns the namespaces that enclose a name, outermost first. */
     private static List<String> namespaces(String name) {
         List<String> namespaces = new ArrayList<>();
         for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {

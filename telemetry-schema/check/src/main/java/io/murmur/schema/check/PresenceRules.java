@@ -18,9 +18,9 @@ final class PresenceRules {
         this.declared = declared;
     }
 
-    /** Returns findings about missing attributes of a signal. */
-    static List<Finding> signal(List<Use> uses, List<Sample.Attribute> told, Subject subject) {
-        Set<String> names = names(told);
+    /** Reports the missing attributes of a signal. */
+    static List<Finding> signal(List<Use> uses, List<Sample.Attribute> emitted, Subject subject) {
+        Set<String> names = names(emitted);
         return uses.stream()
                 .filter(use -> !names.contains(use.attribute().name()))
                 .map(use -> subject.finding(
@@ -31,9 +31,7 @@ final class PresenceRules {
                 .toList();
     }
 
-    /**
-     * Returns findings about missing attributes of a resource. It must be one of the entities that the signal is about.
-     */
+    /** Reports the missing attributes of a resource, which must match one of the signal's entities. */
     List<Finding> entities(List<String> types, List<Sample.Attribute> resource, Subject subject) {
         List<Entity> entities =
                 types.stream().map(declared::entity).flatMap(Optional::stream).toList();
@@ -74,8 +72,8 @@ final class PresenceRules {
                 Map.of("entity_type", types));
     }
 
-    private static Set<String> names(List<Sample.Attribute> told) {
-        return told.stream().map(Sample.Attribute::name).collect(Collectors.toSet());
+    private static Set<String> names(List<Sample.Attribute> emitted) {
+        return emitted.stream().map(Sample.Attribute::name).collect(Collectors.toSet());
     }
 
     private static FindingId id(Requirement requirement, boolean entity) {

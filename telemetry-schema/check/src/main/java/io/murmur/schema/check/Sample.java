@@ -6,15 +6,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An emitted signal or a part of one, as it arrived. The kinds and their parts are those of Weaver's samples, so that
- * reports have the same shape.
+ * An emitted signal, or a part of one. The structure follows Weaver's samples, so that reports have the same format.
  */
 public sealed interface Sample {
 
-    /** Returns the kind, as a report counts it. */
+    /** Returns the name of this kind of sample in reports. */
     String kind();
 
-    /** Returns the parts, in the order of a report. */
+    /** Returns the nested samples, in report order. */
     default List<? extends Sample> parts() {
         return List.of();
     }
@@ -30,7 +29,7 @@ public sealed interface Sample {
             return "attribute";
         }
 
-        /** Returns the type as a registry writes it, or null if the value does not tell it. */
+        /** Returns the registry's name for the value's type, or null if it cannot be inferred. */
         public @Nullable String type() {
             return switch (value) {
                 case null -> null;
@@ -56,7 +55,7 @@ public sealed interface Sample {
         }
     }
 
-    /** The resource that signals are about. */
+    /** The resource that emitted the signals. */
     record Resource(List<Attribute> attributes) implements Sample {
         @Override
         public String kind() {
@@ -106,7 +105,7 @@ public sealed interface Sample {
     }
 
     /**
-     * How an operation ended.
+     * The status of a span.
      *
      * @param code unset, ok or error
      */
@@ -125,7 +124,7 @@ public sealed interface Sample {
         }
     }
 
-    /** A link of a span to another one. */
+    /** A link to another span. */
     record SpanLink(List<Attribute> attributes) implements Sample {
         @Override
         public String kind() {
@@ -141,7 +140,7 @@ public sealed interface Sample {
     /**
      * A metric.
      *
-     * @param instrument the kind that makes such points, as a registry writes it; another word if there is none
+     * @param instrument the registry's name for the instrument, or another word if the data has no supported instrument
      */
     record Metric(String name, String instrument, String unit, List<Point> points) implements Sample {
         @Override
@@ -155,7 +154,7 @@ public sealed interface Sample {
         }
     }
 
-    /** A value of a metric under one set of attributes. */
+    /** A metric's data point for one set of attributes. */
     sealed interface Point extends Sample {
         List<Attribute> attributes();
 
@@ -175,14 +174,14 @@ public sealed interface Sample {
     }
 
     /**
-     * One number.
+     * A numeric data point.
      *
-     * @param value a Long or a Double; null if there is none
+     * @param value a Long or a Double; null if absent
      */
     record NumberPoint(@Nullable Number value, int flags, List<Attribute> attributes, List<Exemplar> exemplars)
             implements Point {}
 
-    /** A histogram with the bounds of its buckets. */
+    /** A histogram with explicit bucket bounds. */
     record HistogramPoint(
             long count,
             @Nullable Double sum,
@@ -195,7 +194,7 @@ public sealed interface Sample {
             List<Exemplar> exemplars)
             implements Point {}
 
-    /** A histogram whose buckets grow exponentially. */
+    /** An exponential histogram. */
     record ExponentialPoint(
             long count,
             @Nullable Double sum,
@@ -210,9 +209,9 @@ public sealed interface Sample {
             implements Point {}
 
     /**
-     * One measurement that is part of a point.
+     * One measurement that contributed to a data point.
      *
-     * @param attributes those that the point itself does not carry
+     * @param attributes those that were filtered out of the point
      */
     record Exemplar(
             @Nullable Number value, long timeUnixNanos, String traceId, String spanId, List<Attribute> attributes)
@@ -231,7 +230,7 @@ public sealed interface Sample {
     /**
      * A log record.
      *
-     * @param eventName empty if it is no event
+     * @param eventName empty if the record is not an event
      */
     record Log(
             String eventName,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares samples with a schema. It keeps nothing of them, so any number of threads may share it. */
+/** Checks samples against a schema. Immutable and thread-safe. */
 public final class SampleChecker {
     private final Declarations declared;
     private final AttributeRules attributes;
@@ -27,7 +27,7 @@ public final class SampleChecker {
         this.ofResources = new Subject("resource", null, Optional.of(ofResources(schema)));
     }
 
-    /** Returns the attributes that a resource may have: those that entities declare, and all imported ones. */
+    /** Returns the attributes allowed on a resource: those of the entities, and all imported ones. */
     private static List<Use> ofResources(Schema schema) {
         return Stream.concat(
                         schema.entities().stream().flatMap(entity -> entity.attributes().stream()),
@@ -42,14 +42,14 @@ public final class SampleChecker {
     /**
      * Checks a sample and its parts.
      *
-     * @param resource the resource that it is about; without attributes if it came with none
+     * @param resource the sample's resource; has no attributes if none was sent
      */
     public SampleVerdict check(Sample sample, Sample.Resource resource) {
         return switch (sample) {
             case Sample.Metric metric -> metric(metric, resource);
             case Sample.Span span -> span(span, resource);
             case Sample.Log log -> log(log, resource);
-            case Sample.Resource told -> new SampleVerdict(told, List.of(), parts(told, ofResources));
+            case Sample.Resource emitted -> new SampleVerdict(emitted, List.of(), parts(emitted, ofResources));
             case Sample.Scope _,
                     Sample.Attribute _,
                     Sample.SpanEvent _,
@@ -59,83 +59,83 @@ public final class SampleChecker {
         };
     }
 
-    private SampleVerdict metric(Sample.Metric told, Sample.Resource resource) {
-        Signal.Metric metric = declared.metric(told.name());
-        Subject subject = subject("metric", told.name(), metric);
+    private SampleVerdict metric(Sample.Metric emitted, Sample.Resource resource) {
+        Signal.Metric metric = declared.metric(emitted.name());
+        Subject subject = subject("metric", emitted.name(), metric);
         List<Finding> findings = new ArrayList<>();
         if (metric == null) {
             findings.add(subject.finding(FindingId.MISSING_METRIC, "Metric does not exist in the registry.", Map.of()));
         } else {
             stability(metric, "Metric", "metric_name", subject).ifPresent(findings::add);
-            MetricRules.instrument(metric, told, subject).ifPresent(findings::add);
-            MetricRules.unit(metric, declared.schema().owns(metric.name()), told, subject)
+            MetricRules.instrument(metric, emitted, subject).ifPresent(findings::add);
+            MetricRules.unit(metric, declared.schema().owns(metric.name()), emitted, subject)
                     .ifPresent(findings::add);
             findings.addAll(presence.entities(metric.entities(), resource.attributes(), subject));
         }
-        findings.addAll(NameRules.metric(told.name(), subject));
-        List<SampleVerdict> points = told.points().stream()
+        findings.addAll(NameRules.metric(emitted.name(), subject));
+        List<SampleVerdict> points = emitted.points().stream()
                 .map(point -> point(point, metric, subject))
                 .toList();
-        return new SampleVerdict(told, List.copyOf(findings), points);
+        return new SampleVerdict(emitted, List.copyOf(findings), points);
     }
 
-    private SampleVerdict point(Sample.Point told, Signal.@Nullable Metric metric, Subject subject) {
+    private SampleVerdict point(Sample.Point emitted, Signal.@Nullable Metric metric, Subject subject) {
         List<Finding> findings =
-                metric == null ? List.of() : PresenceRules.signal(metric.attributes(), told.attributes(), subject);
+                metric == null ? List.of() : PresenceRules.signal(metric.attributes(), emitted.attributes(), subject);
         List<SampleVerdict> parts = Stream.concat(
-                        told.attributes().stream().map(attribute -> part(attribute, subject)),
-                        told.exemplars().stream().map(exemplar -> part(exemplar, subject.open())))
+                        emitted.attributes().stream().map(attribute -> part(attribute, subject)),
+                        emitted.exemplars().stream().map(exemplar -> part(exemplar, subject.open())))
                 .toList();
-        return new SampleVerdict(told, findings, parts);
+        return new SampleVerdict(emitted, findings, parts);
     }
 
-    private SampleVerdict span(Sample.Span told, Sample.Resource resource) {
-        Signal.Span span = declared.span(told);
-        Subject subject = subject("span", told.name(), span);
+    private SampleVerdict span(Sample.Span emitted, Sample.Resource resource) {
+        Signal.Span span = declared.span(emitted);
+        Subject subject = subject("span", emitted.name(), span);
         List<Finding> findings = new ArrayList<>();
         if (span == null) {
-            String kind = told.spanKind().name().toLowerCase(Locale.ROOT);
+            String kind = emitted.spanKind().name().toLowerCase(Locale.ROOT);
             findings.add(subject.finding(
                     FindingId.MISSING_SPAN,
-                    "Span '%s' of kind '%s' does not exist in the registry.".formatted(told.name(), kind),
-                    Map.of("span_name", told.name(), "span_kind", kind)));
+                    "Span '%s' of kind '%s' does not exist in the registry.".formatted(emitted.name(), kind),
+                    Map.of("span_name", emitted.name(), "span_kind", kind)));
         } else {
-            findings.addAll(PresenceRules.signal(span.attributes(), told.attributes(), subject));
+            findings.addAll(PresenceRules.signal(span.attributes(), emitted.attributes(), subject));
             findings.addAll(presence.entities(span.entities(), resource.attributes(), subject));
         }
-        List<SampleVerdict> parts = told.parts().stream()
+        List<SampleVerdict> parts = emitted.parts().stream()
                 .map(part -> switch (part) {
                     case Sample.SpanEvent event -> spanEvent(event, subject);
                     case Sample.SpanLink link -> part(link, subject.open());
                     default -> part(part, subject);
                 })
                 .toList();
-        return new SampleVerdict(told, List.copyOf(findings), parts);
+        return new SampleVerdict(emitted, List.copyOf(findings), parts);
     }
 
-    /** Checks an event on a span. It must be declared like any other event. */
-    private SampleVerdict spanEvent(Sample.SpanEvent told, Subject span) {
-        Signal.Event event = declared.event(told.name());
+    /** Checks a span event, which must be declared like any other event. */
+    private SampleVerdict spanEvent(Sample.SpanEvent emitted, Subject span) {
+        Signal.Event event = declared.event(emitted.name());
         Subject subject =
                 new Subject(span.type(), span.name(), Optional.ofNullable(event).map(Signal::attributes));
         List<Finding> findings = event == null
-                ? List.of(missingEvent(told.name(), subject))
-                : PresenceRules.signal(event.attributes(), told.attributes(), subject);
-        return new SampleVerdict(told, findings, parts(told, subject));
+                ? List.of(missingEvent(emitted.name(), subject))
+                : PresenceRules.signal(event.attributes(), emitted.attributes(), subject);
+        return new SampleVerdict(emitted, findings, parts(emitted, subject));
     }
 
-    private SampleVerdict log(Sample.Log told, Sample.Resource resource) {
-        Signal.Event event = declared.event(told.eventName());
-        Subject subject = subject("log", told.eventName(), event);
+    private SampleVerdict log(Sample.Log emitted, Sample.Resource resource) {
+        Signal.Event event = declared.event(emitted.eventName());
+        Subject subject = subject("log", emitted.eventName(), event);
         List<Finding> findings = new ArrayList<>();
         if (event != null) {
             stability(event, "Event", "event_name", subject).ifPresent(findings::add);
-            findings.addAll(PresenceRules.signal(event.attributes(), told.attributes(), subject));
+            findings.addAll(PresenceRules.signal(event.attributes(), emitted.attributes(), subject));
             findings.addAll(presence.entities(event.entities(), resource.attributes(), subject));
-        } else if (!told.eventName().isEmpty()) {
-            findings.add(missingEvent(told.eventName(), subject));
+        } else if (!emitted.eventName().isEmpty()) {
+            findings.add(missingEvent(emitted.eventName(), subject));
         }
-        return new SampleVerdict(told, List.copyOf(findings), parts(told, subject));
+        return new SampleVerdict(emitted, List.copyOf(findings), parts(emitted, subject));
     }
 
     private static Finding missingEvent(String name, Subject subject) {
@@ -143,14 +143,14 @@ public final class SampleChecker {
                 FindingId.MISSING_EVENT, "Event '%s' does not exist in the registry.".formatted(name), Map.of());
     }
 
-    private List<SampleVerdict> parts(Sample told, Subject subject) {
-        return told.parts().stream().map(part -> part(part, subject)).toList();
+    private List<SampleVerdict> parts(Sample emitted, Subject subject) {
+        return emitted.parts().stream().map(part -> part(part, subject)).toList();
     }
 
-    private SampleVerdict part(Sample told, Subject subject) {
+    private SampleVerdict part(Sample emitted, Subject subject) {
         List<Finding> findings =
-                told instanceof Sample.Attribute attribute ? attributes.check(attribute, subject) : List.of();
-        return new SampleVerdict(told, findings, parts(told, subject));
+                emitted instanceof Sample.Attribute attribute ? attributes.check(attribute, subject) : List.of();
+        return new SampleVerdict(emitted, findings, parts(emitted, subject));
     }
 
     private static Subject subject(String type, String name, @Nullable Signal signal) {

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes samples of what an SDK in this process has in memory. */
+/** Converts an in-process SDK's data to samples. */
 public final class SdkSamples {
     private SdkSamples() {}
 
@@ -76,10 +76,10 @@ public final class SdkSamples {
     }
 
     private static List<Sample.Attribute> of(Attributes attributes) {
-        List<Sample.Attribute> told = new ArrayList<>(attributes.size());
+        List<Sample.Attribute> samples = new ArrayList<>(attributes.size());
         attributes.forEach((key, value) ->
-                told.add(new Sample.Attribute(key.getKey(), value instanceof Value<?> ? null : value)));
-        return List.copyOf(told);
+                samples.add(new Sample.Attribute(key.getKey(), value instanceof Value<?> ? null : value)));
+        return List.copyOf(samples);
     }
 
     private static Sample.Status status(StatusData status) {

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Sums over verdicts, under the names of Weaver's statistics. Weaver calls a sample an <em>entity</em> and a finding an
- * <em>advice</em>. The size is bounded, whatever is added.
+ * Aggregates verdicts into Weaver's statistics, in bounded memory. Weaver calls a sample an <em>entity</em> and a
+ * finding an <em>advice</em>.
  */
 public final class Statistics {
     private final NameCounts samples = new NameCounts();
@@ -44,11 +44,12 @@ public final class Statistics {
         }
         verdict.highest().ifPresentOrElse(level -> highest.count(level.value()), () -> withoutFinding++);
         switch (verdict.sample()) {
-            case Sample.Attribute told -> see(told.name(), attributes, otherAttributes);
-            case Sample.Metric told -> see(told.name(), metrics, otherMetrics);
-            case Sample.Log told when !told.eventName().isEmpty() -> see(told.eventName(), events, otherEvents);
+            case Sample.Attribute emitted -> see(emitted.name(), attributes, otherAttributes);
+            case Sample.Metric emitted -> see(emitted.name(), metrics, otherMetrics);
+            case Sample.Log emitted
+            when !emitted.eventName().isEmpty() -> see(emitted.eventName(), events, otherEvents);
             default -> {
-                // has no name that is counted
+                // Other samples are not counted by name.
             }
         }
     }
@@ -57,26 +58,26 @@ public final class Statistics {
         (registry.knows(name) ? registry : others).count(name);
     }
 
-    /** Returns the number of findings of a level. */
+    /** Returns the number of findings at a level. */
     public long findings(Level level) {
         return levels.view().getOrDefault(level.value(), 0L);
     }
 
-    /** Returns the number of samples, with all their parts. */
+    /** Returns the number of samples, including nested ones. */
     public long total() {
         return samples.total();
     }
 
     /**
-     * Returns the share of declared attributes, metrics and events that were seen, 0 to 1. {@link Coverage} has the
-     * spans.
+     * Returns the fraction of declared attributes, metrics and events that were seen, 0 to 1. {@link Coverage} also
+     * includes spans.
      */
     public double registryCoverage() {
         long all = attributes.size() + metrics.size() + events.size();
         return all == 0 ? 0 : (double) (attributes.seen() + metrics.seen() + events.seen()) / all;
     }
 
-    /** Returns all numbers, and maps of numbers, by their names in Weaver's report. */
+    /** Returns all statistics, keyed by their names in Weaver's report. */
     public Map<String, Object> named() {
         Map<String, Object> named = new LinkedHashMap<>();
         named.put("total_entities", samples.total());

@@ -8,14 +8,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signal that findings are about.
+ * The signal that findings refer to.
  *
- * @param type span, metric, log or resource; null for a sample that is part of none
- * @param uses the attributes that are declared for it; empty if it may carry any that exists
+ * @param type span, metric, log or resource; null for a sample outside any of them
+ * @param uses its declared attributes; empty if any defined attribute is allowed
  */
 record Subject(@Nullable String type, @Nullable String name, Optional<List<Use>> uses) {
 
-    /** Returns the subject of a part that may carry any attribute. */
+    /** Returns a copy that allows any defined attribute. */
     Subject open() {
         return new Subject(type, name, Optional.empty());
     }

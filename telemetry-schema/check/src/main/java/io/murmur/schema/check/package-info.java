@@ -1,11 +1,11 @@
 /**
- * Compares emitted signals with their declarations, as OpenTelemetry Weaver's live-check does. The findings and their
- * ids are the same. In addition it checks spans, which Weaver does not look up.
+ * Checks emitted signals against their declarations. Findings and their IDs are those of OpenTelemetry Weaver's
+ * live-check. Unlike Weaver, it also checks spans.
  *
- * <p>A {@link io.murmur.schema.check.Sample} is an emitted signal. It comes from an SDK in the same process
- * ({@link io.murmur.schema.check.SdkSamples}) or over OTLP. The {@link io.murmur.schema.check.SampleChecker} compares
- * it with a {@link io.murmur.schema.Schema} and gives a {@link io.murmur.schema.check.SampleVerdict}.
- * {@link io.murmur.schema.check.Statistics} and {@link io.murmur.schema.check.Coverage} sum up the verdicts.
+ * <p>A {@link io.murmur.schema.check.Sample} is an emitted signal, from an in-process SDK
+ * ({@link io.murmur.schema.check.SdkSamples}) or from OTLP. {@link io.murmur.schema.check.SampleChecker} checks it
+ * against a {@link io.murmur.schema.Schema} and returns a {@link io.murmur.schema.check.SampleVerdict}.
+ * {@link io.murmur.schema.check.Statistics} and {@link io.murmur.schema.check.Coverage} aggregate the results.
  */
 @NullMarked
 package io.murmur.schema.check;

@@ -1,6 +1,6 @@
 package io.murmur.schema.check;
 
-import static io.murmur.schema.check.Kitchen.told;
+import static io.murmur.schema.check.Kitchen.emitted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.schema.Attribute;
@@ -14,7 +14,7 @@ import io.opentelemetry.api.common.AttributeKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A signal that may be told of one entity or of another. */
+/** A signal with two associated entities. */
 class EntitiesTest {
     private static final Attribute COOK =
             new Attribute(AttributeKey.stringKey("kitchen.cook.id"), List.of(), Stability.STABLE);
@@ -45,14 +45,14 @@ class EntitiesTest {
     }
 
     @Test
-    void oneOfThemIsEnough() {
-        assertEquals(List.of(), check(told("kitchen.id", "k1")));
-        assertEquals(List.of(), check(told("kitchen.cook.id", "c1")));
+    void matchingOneEntityIsEnough() {
+        assertEquals(List.of(), check(emitted("kitchen.id", "k1")));
+        assertEquals(List.of(), check(emitted("kitchen.cook.id", "c1")));
     }
 
     @Test
-    void noneIsAViolation() {
-        List<Finding> findings = check(told("kitchen.cup.colour", "red"));
+    void matchingNoEntityIsAViolation() {
+        List<Finding> findings = check(emitted("kitchen.cup.colour", "red"));
         assertEquals(
                 List.of(FindingId.ENTITY_ASSOCIATION_NOT_SATISFIED),
                 findings.stream().map(Finding::id).toList(),

@@ -66,10 +66,10 @@ final class Kitchen {
     private Kitchen() {}
 
     static Sample.Resource resource() {
-        return new Sample.Resource(List.of(told("kitchen.id", "k1"), told("kitchen.name", "large")));
+        return new Sample.Resource(List.of(emitted("kitchen.id", "k1"), emitted("kitchen.name", "large")));
     }
 
-    static Sample.Attribute told(String name, Object value) {
+    static Sample.Attribute emitted(String name, Object value) {
         return new Sample.Attribute(name, value);
     }
 

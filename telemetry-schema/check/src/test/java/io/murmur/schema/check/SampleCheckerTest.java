@@ -1,9 +1,9 @@
 package io.murmur.schema.check;
 
+import static io.murmur.schema.check.Kitchen.emitted;
 import static io.murmur.schema.check.Kitchen.log;
 import static io.murmur.schema.check.Kitchen.metric;
 import static io.murmur.schema.check.Kitchen.span;
-import static io.murmur.schema.check.Kitchen.told;
 import static io.murmur.schema.check.Kitchen.washes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is said of which sample; the words are those of Weaver's live-check 0.25.1. */
+/** The findings for each kind of sample. The messages are those of Weaver's live-check 0.25.1. */
 class SampleCheckerTest {
-    private static final Sample.Attribute RED = told("kitchen.cup.colour", "red");
-    private static final Sample.Attribute LARGE = told("kitchen.cup.size", 3L);
-    private static final Sample.Attribute FAILED = told("error.type", "_OTHER");
+    private static final Sample.Attribute RED = emitted("kitchen.cup.colour", "red");
+    private static final Sample.Attribute LARGE = emitted("kitchen.cup.size", 3L);
+    private static final Sample.Attribute FAILED = emitted("error.type", "_OTHER");
 
     private final SampleChecker checker = new SampleChecker(Kitchen.SCHEMA);
 
@@ -57,10 +57,10 @@ class SampleCheckerTest {
     }
 
     @Test
-    void whatIsAsDeclaredIsAtMostNotStable() {
+    void aValidSampleIsAtMostReportedAsUnstable() {
         List<Finding> findings = Stream.of(
                         washes(RED, LARGE, FAILED),
-                        span("wash red", RED, told("kitchen.cup.heat", 0.5)),
+                        span("wash red", RED, emitted("kitchen.cup.heat", 0.5)),
                         log("kitchen.cup.break", RED))
                 .flatMap(sample -> check(sample).stream())
                 .toList();
@@ -82,7 +82,7 @@ class SampleCheckerTest {
     }
 
     @Test
-    void whatIsNotDeclaredIsMissing() {
+    void undeclaredNamesAreReportedAsMissing() {
         assertEquals(
                 "Metric does not exist in the registry.",
                 only(check(metric("cups", "counter", "1", 1L)), FindingId.MISSING_METRIC)
@@ -90,13 +90,13 @@ class SampleCheckerTest {
         assertEquals(
                 "Event 'kitchen.cup.fall' does not exist in the registry.",
                 only(check(log("kitchen.cup.fall")), FindingId.MISSING_EVENT).message());
-        Finding attribute = only(check(washes(RED, told("kitchen.cup.weight", 3L))), FindingId.MISSING_ATTRIBUTE);
+        Finding attribute = only(check(washes(RED, emitted("kitchen.cup.weight", 3L))), FindingId.MISSING_ATTRIBUTE);
         assertEquals("Attribute 'kitchen.cup.weight' does not exist in the registry.", attribute.message());
         assertEquals(Map.of("attribute_key", "kitchen.cup.weight"), attribute.context());
     }
 
     @Test
-    void aSpanIsKnownByItsKindAndItsNameWithTheValuesInIt() {
+    void aSpanIsIdentifiedByKindAndExpandedName() {
         assertViolations(check(span("wash red", RED)));
         assertViolations(check(span("wash blue", RED)), FindingId.MISSING_SPAN);
         assertViolations(
@@ -106,40 +106,40 @@ class SampleCheckerTest {
 
     @Test
     void anAttributeBelongsToTheSignalThatDeclaresIt() {
-        assertViolations(check(washes(RED, told("kitchen.cup.heat", 0.5))), FindingId.ATTRIBUTE_NOT_DECLARED);
+        assertViolations(check(washes(RED, emitted("kitchen.cup.heat", 0.5))), FindingId.ATTRIBUTE_NOT_DECLARED);
         assertViolations(check(log("kitchen.cup.break", RED, LARGE)), FindingId.ATTRIBUTE_NOT_DECLARED);
         assertViolations(check(new Sample.Resource(List.of(RED))), FindingId.ATTRIBUTE_NOT_DECLARED);
-        assertViolations(check(new Sample.Resource(List.of(told("service.name", "kitchen")))));
+        assertViolations(check(new Sample.Resource(List.of(emitted("service.name", "kitchen")))));
     }
 
     @Test
     void aValueIsOfTheDeclaredType() {
-        Finding mismatch = only(check(washes(RED, told("kitchen.cup.size", "large"))), FindingId.TYPE_MISMATCH);
+        Finding mismatch = only(check(washes(RED, emitted("kitchen.cup.size", "large"))), FindingId.TYPE_MISMATCH);
         assertEquals("Attribute 'kitchen.cup.size' has type 'string'. Type should be 'int'.", mismatch.message());
         assertEquals(
                 Map.of("attribute_key", "kitchen.cup.size", "attribute_type", "string", "expected", "int"),
                 mismatch.context());
         assertEquals(
                 "Enum attribute 'kitchen.cup.colour' has type 'boolean'. Enum value type should be 'string' or 'int'.",
-                only(check(washes(told("kitchen.cup.colour", true))), FindingId.TYPE_MISMATCH)
+                only(check(washes(emitted("kitchen.cup.colour", true))), FindingId.TYPE_MISMATCH)
                         .message());
-        assertViolations(check(span("wash red", RED, told("kitchen.cup.heat", 1L))));
-        assertViolations(check(washes(RED, told("kitchen.cup.size", List.of(1L, 2L)))), FindingId.TYPE_MISMATCH);
+        assertViolations(check(span("wash red", RED, emitted("kitchen.cup.heat", 1L))));
+        assertViolations(check(washes(RED, emitted("kitchen.cup.size", List.of(1L, 2L)))), FindingId.TYPE_MISMATCH);
     }
 
     @Test
-    void ourOwnEnumerationsKnowAllTheirValuesAndOthersDoNot() {
-        Finding ours = only(check(washes(told("kitchen.cup.colour", "green"))), FindingId.UNDEFINED_ENUM_VARIANT);
+    void ourEnumsAreClosedAndImportedOnesAreOpen() {
+        Finding ours = only(check(washes(emitted("kitchen.cup.colour", "green"))), FindingId.UNDEFINED_ENUM_VARIANT);
         assertEquals("Enum attribute 'kitchen.cup.colour' has value 'green' which is not documented.", ours.message());
         assertEquals(Level.VIOLATION, ours.level());
         assertEquals(
                 Level.INFORMATION,
-                only(check(washes(RED, told("error.type", "dropped"))), FindingId.UNDEFINED_ENUM_VARIANT)
+                only(check(washes(RED, emitted("error.type", "dropped"))), FindingId.UNDEFINED_ENUM_VARIANT)
                         .level());
     }
 
     @Test
-    void anInstrumentIsItsKindAndTheTypeOfItsNumbers() {
+    void checksAnInstrumentsKindAndValueType() {
         Finding kind =
                 only(check(metric("kitchen.cup.washes", "gauge", "{wash}", 1L, RED)), FindingId.UNEXPECTED_INSTRUMENT);
         assertEquals("Instrument should be 'counter', but found 'gauge'.", kind.message());
@@ -162,7 +162,7 @@ class SampleCheckerTest {
     }
 
     @Test
-    void anotherUnitOfWhatIsBorrowedIsNoViolationSinceOthersEmitIt() {
+    void aWrongUnitOnAnImportedMetricIsNotAViolation() {
         Signal.Metric borrowed = new Signal.Metric(
                 "pantry.jars",
                 Instrument.COUNTER,
@@ -181,7 +181,7 @@ class SampleCheckerTest {
     }
 
     @Test
-    void whatIsNotThereCountsByItsRequirement() {
+    void aMissingAttributeIsRatedByItsRequirementLevel() {
         List<Finding> metric = check(washes());
         assertEquals(
                 "Required attribute 'kitchen.cup.colour' is not present.",
@@ -201,7 +201,7 @@ class SampleCheckerTest {
     }
 
     @Test
-    void aResourceSaysWhichEntityASignalIsToldOf() {
+    void theResourceMustMatchTheSignalsEntity() {
         Finding missing = only(
                 check(washes(RED), new Sample.Resource(List.of())), FindingId.ENTITY_REQUIRED_ATTRIBUTE_NOT_PRESENT);
         assertEquals(
@@ -211,14 +211,14 @@ class SampleCheckerTest {
         assertEquals(
                 Level.IMPROVEMENT,
                 only(
-                                check(washes(RED), new Sample.Resource(List.of(told("kitchen.id", "k1")))),
+                                check(washes(RED), new Sample.Resource(List.of(emitted("kitchen.id", "k1")))),
                                 FindingId.ENTITY_RECOMMENDED_ATTRIBUTE_NOT_PRESENT)
                         .level());
     }
 
     @Test
-    void aNameIsMadeAsNamesAre() {
-        List<Finding> plain = check(washes(RED, told("Weight", 3L)));
+    void namesMustFollowTheNamingRules() {
+        List<Finding> plain = check(washes(RED, emitted("Weight", 3L)));
         assertEquals(
                 "Attribute key 'Weight' must include a namespace (e.g. '{namespace}.{attribute_key}')",
                 only(plain, FindingId.MISSING_NAMESPACE).message());
@@ -229,7 +229,7 @@ class SampleCheckerTest {
                 "Metric name 'Cups' does not match name formatting rules.",
                 only(check(metric("Cups", "counter", "1", 1L)), FindingId.INVALID_FORMAT)
                         .message());
-        List<Finding> inside = check(washes(RED, told("kitchen.cup.size.inner", 3L)));
+        List<Finding> inside = check(washes(RED, emitted("kitchen.cup.size.inner", 3L)));
         assertEquals(
                 "Namespace 'kitchen.cup.size' collides with existing attribute 'kitchen.cup.size.inner'",
                 only(inside, FindingId.ILLEGAL_NAMESPACE).message());
@@ -240,7 +240,7 @@ class SampleCheckerTest {
 
     @Test
     void aLogRecordWithoutANameIsNoEvent() {
-        assertEquals(List.of(), check(log("", told("service.name", "kitchen"))));
+        assertEquals(List.of(), check(log("", emitted("service.name", "kitchen"))));
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.murmur.schema.check;
 
+import static io.murmur.schema.check.Kitchen.emitted;
 import static io.murmur.schema.check.Kitchen.log;
 import static io.murmur.schema.check.Kitchen.metric;
 import static io.murmur.schema.check.Kitchen.span;
-import static io.murmur.schema.check.Kitchen.told;
 import static io.murmur.schema.check.Kitchen.washes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,16 +21,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What verdicts add up to. */
+/** Statistics and coverage over verdicts. */
 class SummingUpTest {
-    private static final Sample.Attribute RED = told("kitchen.cup.colour", "red");
-    private static final Sample.Attribute BLUE = told("kitchen.cup.colour", "blue");
+    private static final Sample.Attribute RED = emitted("kitchen.cup.colour", "red");
+    private static final Sample.Attribute BLUE = emitted("kitchen.cup.colour", "blue");
 
     private final SampleChecker checker = new SampleChecker(Kitchen.SCHEMA);
     private final Statistics statistics = new Statistics(Kitchen.SCHEMA);
     private final Coverage coverage = new Coverage(Kitchen.SCHEMA);
 
-    private void take(Sample sample) {
+    private void add(Sample sample) {
         statistics.add(checker.check(sample, Kitchen.resource()));
         coverage.saw(sample);
     }
@@ -41,8 +41,8 @@ class SummingUpTest {
 
     @Test
     void everySampleAndPartAndFindingIsCounted() {
-        take(washes(RED));
-        take(metric("cups", "counter", "1", 1L, told("kitchen.cup.weight", 2L)));
+        add(washes(RED));
+        add(metric("cups", "counter", "1", 1L, emitted("kitchen.cup.weight", 2L)));
 
         Map<String, Object> named = statistics.named();
         assertEquals(6L, named.get("total_entities"));
@@ -55,8 +55,8 @@ class SummingUpTest {
     }
 
     @Test
-    void whoeverMakesUpNamesFillsNoMemory() {
-        IntStream.range(0, 30_000).forEach(i -> take(metric("cups.n" + i, "counter", "1", 1L)));
+    void theNumberOfCountedNamesIsBounded() {
+        IntStream.range(0, 30_000).forEach(i -> add(metric("cups.n" + i, "counter", "1", 1L)));
 
         Map<?, ?> names = counts("seen_non_registry_metrics");
         assertEquals(10_001, names.size());
@@ -64,26 +64,26 @@ class SummingUpTest {
     }
 
     @Test
-    void theWholeIsEverySignalEachOfItsAttributesAndEveryValue() {
-        take(washes(RED, told("kitchen.cup.size", 1L), told("error.type", "fire")));
-        take(span("wash red", RED, told("kitchen.cup.heat", 1.0)));
-        take(span("wash blue", BLUE));
-        take(log("kitchen.cup.break", RED));
-        take(log("kitchen.cup.break", BLUE));
-        take(new Sample.Resource(List.of(told("kitchen.id", "k1"))));
-        take(Kitchen.metric("kitchen.cup.washes", "counter", "{wash}", 0L, BLUE)); // nothing was counted
+    void coverageIncludesSignalsAttributesAndValues() {
+        add(washes(RED, emitted("kitchen.cup.size", 1L), emitted("error.type", "fire")));
+        add(span("wash red", RED, emitted("kitchen.cup.heat", 1.0)));
+        add(span("wash blue", BLUE));
+        add(log("kitchen.cup.break", RED));
+        add(log("kitchen.cup.break", BLUE));
+        add(new Sample.Resource(List.of(emitted("kitchen.id", "k1"))));
+        add(Kitchen.metric("kitchen.cup.washes", "counter", "{wash}", 0L, BLUE)); // nothing was counted
 
         assertEquals(
                 List.of("metric kitchen.cup.washes kitchen.cup.colour=blue", "entity kitchen.room kitchen.name"),
                 coverage.missing());
-        take(washes(BLUE));
-        take(Kitchen.resource());
+        add(washes(BLUE));
+        add(Kitchen.resource());
         assertEquals(1, coverage.share());
     }
 
     @Test
-    void whatOthersExercisedIsJoined() {
-        take(washes(RED));
+    void coveragesCanBeMerged() {
+        add(washes(RED));
         Coverage other = new Coverage(Kitchen.SCHEMA);
         other.saw(log("kitchen.cup.break", RED));
         int before = coverage.missing().size();
@@ -95,7 +95,7 @@ class SummingUpTest {
     }
 
     @Test
-    void aLogTellsWhatWasWrittenSinceATime(@TempDir Path folder) throws IOException {
+    void aLogReturnsOnlyCoverageWrittenSinceAnInstant(@TempDir Path folder) throws IOException {
         CoverageLog log = new CoverageLog(folder.resolve("log"));
         assertEquals(Optional.empty(), log.read(Instant.EPOCH));
 

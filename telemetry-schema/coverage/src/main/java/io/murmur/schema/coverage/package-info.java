@@ -1,4 +1,4 @@
-/** The last word of a build on its telemetry: whether its tests, taken together, exercised the whole registry. */
+/** Verifies that the tests of a build together exercise the entire registry. */
 @NullMarked
 package io.murmur.schema.coverage;
 

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Joins what the tests of every module that emits signals exercised in this build. */
+/** Merges the coverage of every module that emits signals in this build. */
 class RegistryCoverageIT {
     private static final Path ROOT = Path.of("..", "..");
     private static final List<String> MODULES = List.of("agent/telemetry", "sim");
@@ -37,7 +37,7 @@ class RegistryCoverageIT {
         assertEquals(List.of(), coverage.missing(), "declared, and emitted by no test");
     }
 
-    /** Where only some modules are built, or only some tests run, there is nothing to judge. */
+    /** Coverage cannot be judged if only some modules are built or only some tests run. */
     private static void partly(List<String> silent, Coverage coverage) {
         String message = String.format(
                 Locale.ROOT,

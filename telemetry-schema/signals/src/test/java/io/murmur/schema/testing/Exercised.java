@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/** What all tests of this run exercised, by class; written down when the last has ended. */
+/** The coverage of this test run by class, written after the last test. */
 final class Exercised implements AutoCloseable {
     private final Map<String, Set<String>> byTests = new TreeMap<>();
 
-    /** The one of a run. */
+    /** Returns the instance for a test run. */
     static Exercised of(ExtensionContext context) {
         return context.getRoot()
                 .getStore(Namespace.create(Exercised.class))

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every way to emit what is not declared, and what the check calls it. */
+/** The finding for each way of violating the registry. */
 class FindingsTest {
     private final LiveCheck live = new LiveCheck();
 
@@ -34,7 +34,7 @@ class FindingsTest {
     }
 
     @Test
-    void whatIsDeclaredPasses() {
+    void declaredSignalsPass() {
         MurmurMetrics.networkIo(meter())
                 .build()
                 .add(5, Attributes.of(MurmurAttributes.NETWORK_IO_DIRECTION, "receive"));
@@ -146,7 +146,7 @@ class FindingsTest {
     }
 
     @Test
-    void whatIsNoPartOfAnEntityIsFoundOnAResource() {
+    void anUndeclaredResourceAttributeIsFound() {
         live.check(Resource.create(Attributes.of(MurmurAttributes.PEER_ID, "a")));
 
         assertFinds(FindingId.ATTRIBUTE_NOT_DECLARED);

@@ -32,17 +32,17 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * An OpenTelemetry SDK that keeps what it is told in memory, new for each test, and fails the test in which the code
- * under test emitted anything that the registry does not declare.
+ * Provides a fresh in-memory OpenTelemetry SDK for each test, and fails the test if the code under test emits anything
+ * that the registry does not declare.
  *
  * <pre>{@code
  * @RegisterExtension
  * final LiveCheck live = new LiveCheck();
  * }</pre>
  *
- * <p>What of the registry the tests of a class exercised is kept for the end of the build, which asks whether all of it
- * was: in the folder of the system property {@value #FOLDER}, where there is one. The resource of the SDK is an example,
- * and counts for nothing there; {@link #check(Resource)} takes real ones.
+ * <p>If the system property {@value #FOLDER} is set, each test class's coverage is written to that directory for the
+ * check at the end of the build. The SDK's resource is only an example and does not count towards coverage; pass real
+ * ones to {@link #check(Resource)}.
  */
 public final class LiveCheck implements BeforeEachCallback, AfterEachCallback {
     /** The system property that names the folder of a module's {@link CoverageLog}. */
@@ -64,7 +64,7 @@ public final class LiveCheck implements BeforeEachCallback, AfterEachCallback {
         this(IdGenerator.random());
     }
 
-    /** @param ids where the SDK takes its ids from */
+    /** @param ids the SDK's generator of trace and span IDs */
     public LiveCheck(IdGenerator ids) {
         this.ids = ids;
     }
@@ -110,12 +110,12 @@ public final class LiveCheck implements BeforeEachCallback, AfterEachCallback {
                 .build();
     }
 
-    /** What the code under test is given; new for each test. */
+    /** Returns the SDK for the code under test; new for each test. */
     public OpenTelemetrySdk openTelemetry() {
         return sdk;
     }
 
-    /** The metrics as they are now. */
+    /** Collects the current metrics. */
     public List<MetricData> metrics() {
         List<MetricData> now = List.copyOf(metrics.collectAllMetrics());
         now.forEach(this::check);
@@ -132,7 +132,7 @@ public final class LiveCheck implements BeforeEachCallback, AfterEachCallback {
         return events.getFinishedLogRecordItems();
     }
 
-    /** What there is to be said of everything emitted so far, each once; only violations fail a test. */
+    /** Returns the distinct findings so far. Only violations fail a test. */
     public List<Finding> findings() {
         metrics();
         spans().forEach(this::check);
@@ -140,7 +140,7 @@ public final class LiveCheck implements BeforeEachCallback, AfterEachCallback {
         return List.copyOf(findings);
     }
 
-    /** Checks what another SDK was told, too, and what of. */
+    /** Also checks a metric from another SDK, with its resource. */
     public void check(MetricData data) {
         check(SdkSamples.of(data), data.getResource());
     }
@@ -155,7 +155,7 @@ public final class LiveCheck implements BeforeEachCallback, AfterEachCallback {
         check(SdkSamples.of(data), data.getResource());
     }
 
-    /** Checks the resource of an agent, too. */
+    /** Also checks an agent's resource. */
     public void check(Resource resource) {
         check(SdkSamples.of(resource), resource);
     }

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** The extension in tests of its own. */
+/** Runs the extension on nested tests. */
 class LiveCheckTest {
 
     @Test
-    void aTestThatEmitsWhatIsDeclaredPasses() {
+    void aTestThatEmitsDeclaredSignalsPasses() {
         run(Declared.class).assertStatistics(tests -> tests.succeeded(1).failed(0));
     }
 
     @Test
-    void aTestThatEmitsWhatIsNotDeclaredFailsAndIsToldWhat() {
+    void aTestThatEmitsAnUndeclaredSignalFailsWithTheFinding() {
         run(Undeclared.class)
                 .assertStatistics(tests -> tests.succeeded(0).failed(1))
                 .assertThatEvents()

@@ -1,7 +1,6 @@
 /**
- * Checks in any module's tests that what is emitted is declared: register
- * {@link io.murmur.schema.testing.LiveCheck} in a test, let the code under test emit through its OpenTelemetry, and the
- * test fails where a signal, an attribute, a value or a unit is not in the registry.
+ * Checks emitted telemetry in any module's tests. Register {@link io.murmur.schema.testing.LiveCheck} and pass its
+ * OpenTelemetry to the code under test. The test fails if a signal, attribute, value or unit is not in the registry.
  */
 @NullMarked
 package io.murmur.schema.testing;

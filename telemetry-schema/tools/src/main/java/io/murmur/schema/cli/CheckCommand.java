@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code murmur schema check}: checks a registry. */
-@Command(name = "check", description = "Reads a registry strictly and checks it by OpenTelemetry's rules and ours.")
+@Command(name = "check", description = "Validates a registry against OpenTelemetry's rules and Murmur's.")
 final class CheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -28,17 +28,17 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            Registry sound = Checked.read(registry.folder()).registry();
+            Registry valid = Checked.read(registry.folder()).registry();
             if (findings.json()) {
                 findings.problems(out, registry.folder(), List.of());
             } else {
                 out.printf(
                         "%d metrics, %d spans, %d events, %d entities, %d attributes: no problems%n",
-                        sound.metrics().size(),
-                        sound.spans().size(),
-                        sound.events().size(),
-                        sound.entities().size(),
-                        sound.attributes().size());
+                        valid.metrics().size(),
+                        valid.spans().size(),
+                        valid.events().size(),
+                        valid.entities().size(),
+                        valid.attributes().size());
             }
             return 0;
         } catch (InvalidRegistry e) {

@@ -17,8 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code murmur schema diff}: finds changes that break users of the last release. */
 @Command(
         name = "diff",
-        description =
-                "Compares a registry with that of the last release; ends with 1 if a change breaks those who go by it.")
+        description = "Compares a registry with that of the last release. Exits with 1 on a breaking change.")
 final class DiffCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -30,7 +29,7 @@ final class DiffCommand implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "DIR",
             defaultValue = "${sys:murmur.root:-.}/telemetry-schema/baseline",
-            description = "The folder of the earlier registry. Default: that of the last release.")
+            description = "The directory of the earlier registry. Default: that of the last release.")
     private Path baseline = Path.of("");
 
     @Mixin

@@ -15,10 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code murmur schema docs}: writes the documents that are made from the registry. */
+/** {@code murmur schema docs}: writes the files that are generated from the registry. */
 @Command(
         name = "docs",
-        description = "Generates the reference, dashboards, rules and Java constants, and names the changed files.")
+        description = "Generates the reference, dashboards, rules and Java constants, and lists the changed files.")
 final class DocsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -30,10 +30,10 @@ final class DocsCommand implements Callable<Integer> {
             names = "--root",
             paramLabel = "DIR",
             defaultValue = "${sys:murmur.root:-.}",
-            description = "The checkout that has the templates and gets the documents. Default: this one.")
+            description = "The checkout to read templates from and write files to. Default: this one.")
     private Path root = Path.of("");
 
-    @Option(names = "--check", description = "Write nothing; end with 1 if a document is out of date.")
+    @Option(names = "--check", description = "Write nothing; exit with 1 if a file is out of date.")
     private boolean check;
 
     @Mixin

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "emit",
         description = {
-            "Sends an example of every signal of a registry over OTLP, with every value of every enumeration.",
-            "Ends with 1 where the receiver does not take all of it."
+            "Sends an example of every signal of a registry over OTLP, with every enum value.",
+            "Exits with 1 if the receiver does not accept all of them."
         })
 final class EmitCommand implements Callable<Integer> {
     @Spec
@@ -40,7 +40,7 @@ final class EmitCommand implements Callable<Integer> {
     @Option(
             names = "--endpoint",
             paramLabel = "URL",
-            description = "Without path. Default: port 4317 or 4318 of this machine, by the protocol.")
+            description = "The receiver's URL, without a path. Default: loopback, port 4317 (gRPC) or 4318 (HTTP).")
     private @Nullable URI endpoint;
 
     @Override
@@ -51,7 +51,7 @@ final class EmitCommand implements Callable<Integer> {
         if (problem.isPresent()) {
             spec.commandLine()
                     .getErr()
-                    .println("murmur schema: " + target + " did not take all of it: " + problem.get());
+                    .println("murmur schema: " + target + " did not accept all signals: " + problem.get());
             return io.murmur.schema.cli.SchemaCommand.FOUND;
         }
         spec.commandLine()

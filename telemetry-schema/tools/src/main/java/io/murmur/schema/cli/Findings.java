@@ -11,18 +11,18 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Prints the findings of a command: a line each for people and editors, or JSON for programs. */
+/** Prints a command's findings, as one {@code file:line} message each or as JSON. */
 final class Findings {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    @Option(names = "--json", description = "Print what was found as JSON.")
+    @Option(names = "--json", description = "Print the findings as JSON.")
     private boolean json;
 
     boolean json() {
         return json;
     }
 
-    /** Prints what is wrong with the registry of a folder. */
+    /** Prints the problems of the registry in a directory. */
     void problems(PrintWriter out, Path folder, List<RegistryProblem> problems) {
         ArrayNode found = MAPPER.createArrayNode();
         for (RegistryProblem problem : problems) {
@@ -52,7 +52,7 @@ final class Findings {
         print(out, "changes", found);
     }
 
-    /** Prints the names of files. */
+    /** Prints file names. */
     void files(PrintWriter out, String key, List<String> names) {
         if (json) {
             ArrayNode found = MAPPER.createArrayNode();

@@ -21,12 +21,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code murmur schema live-check}: compares signals that arrive over OTLP with the registry. */
+/** {@code murmur schema live-check}: checks signals received over OTLP against the registry. */
 @Command(
         name = "live-check",
         description = {
-            "Listens for OTLP on loopback, over gRPC and HTTP, and compares what arrives with a registry.",
-            "Ends with Ctrl-C, POST /stop on the admin port, or as an option says; fails on violations."
+            "Listens for OTLP on loopback, over gRPC and HTTP, and checks the signals against a registry.",
+            "Stops on Ctrl-C, POST /stop to the admin port, or a timeout. Exits with 1 on a violation."
         })
 final class LiveCheckCommand implements Callable<Integer> {
     private static final int PORT_MAX = 65_535;
@@ -41,42 +41,42 @@ final class LiveCheckCommand implements Callable<Integer> {
             names = "--grpc-port",
             paramLabel = "PORT",
             defaultValue = "4317",
-            description = "For OTLP over gRPC, 0 for any that is free. Default: ${DEFAULT-VALUE}.")
+            description = "The port for OTLP over gRPC; 0 picks a free one. Default: ${DEFAULT-VALUE}.")
     private int grpcPort;
 
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
             defaultValue = "4318",
-            description = "For OTLP over HTTP, in binary protobuf. Default: ${DEFAULT-VALUE}.")
+            description = "The port for OTLP over HTTP, in binary protobuf. Default: ${DEFAULT-VALUE}.")
     private int httpPort;
 
     @Option(
             names = "--admin-port",
             paramLabel = "PORT",
             defaultValue = "4320",
-            description = "For POST /stop and GET /health. Default: ${DEFAULT-VALUE}.")
+            description = "The port for POST /stop and GET /health. Default: ${DEFAULT-VALUE}.")
     private int adminPort;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "End after so long.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Stop after N seconds.")
     private @Nullable Integer seconds;
 
     @Option(
             names = "--inactivity-timeout",
             paramLabel = "N",
-            description = "End when nothing has arrived for so many seconds.")
+            description = "Stop when nothing has arrived for N seconds.")
     private @Nullable Integer inactivity;
 
     @Option(
             names = "--json",
-            description = "Report in the shape of Weaver's live-check, every sample with what was found of it.")
+            description = "Print every sample and its findings, in the format of Weaver's live-check.")
     private boolean json;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         for (int port : new int[] {grpcPort, httpPort, adminPort}) {
             if (port < 0 || port > PORT_MAX) {
-                throw new ParameterException(spec.commandLine(), "There is no port " + port + ".");
+                throw new ParameterException(spec.commandLine(), "Invalid port: " + port);
             }
         }
         Session session = new Session(Resolved.schema(Checked.read(registry.folder())), json);
@@ -87,10 +87,10 @@ final class LiveCheckCommand implements Callable<Integer> {
         int code = ExitCode.SOFTWARE;
         try {
             listen(session, ending);
-            code = tell(session.report());
+            code = print(session.report());
         } finally {
             ended.complete(code);
-            forget(interrupted);
+            removeHook(interrupted);
         }
         return code;
     }
@@ -111,7 +111,7 @@ final class LiveCheckCommand implements Callable<Integer> {
         }
     }
 
-    private int tell(Report report) throws IOException {
+    private int print(Report report) throws IOException {
         if (json) {
             report.writeJson(spec.commandLine().getOut());
         } else {
@@ -121,17 +121,17 @@ final class LiveCheckCommand implements Callable<Integer> {
         return report.statistics().findings(Level.VIOLATION) > 0 ? SchemaCommand.FOUND : 0;
     }
 
-    /** Ends the listening at Ctrl-C. The report still follows. */
+    /** Stops listening on Ctrl-C, and waits for the report before exiting. */
     private static void interrupted(Ending ending, CompletableFuture<Integer> ended) {
         ending.ask();
         Runtime.getRuntime().halt(ended.join());
     }
 
-    private static void forget(Thread interrupted) {
+    private static void removeHook(Thread interrupted) {
         try {
             Runtime.getRuntime().removeShutdownHook(interrupted);
         } catch (IllegalStateException running) {
-            // it waits for the code, and ends the program with it
+            // The hook is already running; it waits for the exit code and halts the JVM.
         }
     }
 

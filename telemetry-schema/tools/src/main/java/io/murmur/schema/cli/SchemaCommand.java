@@ -17,10 +17,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The command that holds all others about the registry of signals. */
+/** The parent command of the registry tools. */
 @Command(
         name = "murmur schema",
-        description = "Looks after the registry of all metrics, spans, events and entities.",
+        description = "Manages the registry of metrics, spans, events and entities.",
         sortOptions = false,
         subcommands = {
             CheckCommand.class,
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             EmitCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:nothing was found", "1:something was", "2:the command is wrong, or a file cannot be read"})
+        exitCodeList = {"0:no findings", "1:findings", "2:usage error, or a file cannot be read"})
 public final class SchemaCommand implements Runnable {
     /** The exit code of a command that has findings. */
     static final int FOUND = 1;
@@ -42,7 +42,7 @@ public final class SchemaCommand implements Runnable {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Show this help and end.")
+            description = "Show this help and exit.")
     @SuppressWarnings("unused") // picocli sets and reads it
     private boolean help;
 
@@ -50,7 +50,7 @@ public final class SchemaCommand implements Runnable {
 
     /** Runs the program. */
     public static void main(String[] arguments) {
-        // what libraries log is for their developers; the commands say themselves what went wrong
+        // Silence library logging; the commands report errors themselves.
         Logger.getLogger("").setLevel(Level.OFF);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -77,8 +77,8 @@ public final class SchemaCommand implements Runnable {
         String message = switch (exception) {
             case InvalidRegistry invalid -> invalid.getMessage();
             case InvalidTemplates invalid -> invalid.getMessage();
-            case NoSuchFileException missing -> "there is no " + missing.getFile();
-            case NotDirectoryException file -> file.getFile() + " is not a folder";
+            case NoSuchFileException missing -> "no such file or directory: " + missing.getFile();
+            case NotDirectoryException file -> file.getFile() + " is not a directory";
             case IOException failure -> failure.toString();
             default -> throw exception;
         };
@@ -88,6 +88,6 @@ public final class SchemaCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to do.");
+        throw new ParameterException(spec.commandLine(), "Missing subcommand.");
     }
 }

@@ -1,7 +1,6 @@
 /**
- * The command {@code murmur schema}. {@link io.murmur.schema.cli.SchemaCommand} holds its subcommands, with one class
- * each. They exit with 0, or with 1 if there are findings. They exit with 2 if the command is wrong or a file cannot be
- * read.
+ * The {@code murmur schema} command. {@link io.murmur.schema.cli.SchemaCommand} lists the subcommands, one class each.
+ * They exit with 0 on success, 1 on findings, and 2 on a usage error or an unreadable file.
  */
 @NullMarked
 package io.murmur.schema.cli;

@@ -7,20 +7,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/** Lets a program end a live-check with {@code POST /stop}, as Weaver's does. {@code GET /health} says that it runs. */
+/** Serves {@code POST /stop}, which stops a live-check as in Weaver, and {@code GET /health}. */
 public final class AdminServer implements AutoCloseable {
     private final HttpServer server;
 
     /**
-     * Opens the port.
+     * Starts listening on loopback.
      *
-     * @param port 0 for any free one
+     * @param port 0 for any free port
      */
     public AdminServer(int port, Ending ending) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        server.createContext("/health", exchange -> answer(exchange, "GET", "{\"status\":\"ready\"}"));
+        server.createContext("/health", exchange -> respond(exchange, "GET", "{\"status\":\"ready\"}"));
         server.createContext("/stop", exchange -> {
-            if (answer(exchange, "POST", "")) {
+            if (respond(exchange, "POST", "")) {
                 ending.ask();
             }
         });
@@ -36,7 +36,7 @@ public final class AdminServer implements AutoCloseable {
         server.stop(0);
     }
 
-    private static boolean answer(HttpExchange exchange, String method, String body) throws IOException {
+    private static boolean respond(HttpExchange exchange, String method, String body) throws IOException {
         try (exchange) {
             if (!exchange.getRequestMethod().equals(method)) {
                 exchange.sendResponseHeaders(405, -1);

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An example of every signal that a schema declares, about an example of every entity. Every attribute has an allowed
- * value, and every value of an enumeration occurs at least once.
+ * An example of every signal in a schema, with a resource that satisfies every entity. All attribute values are valid,
+ * and every enum value occurs at least once.
  */
 public record Emission(Collection<MetricData> metrics, List<SpanData> spans, List<LogRecordData> events) {
     private static final String SCOPE = "io.murmur.schema.emit";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^}]+)}");
     private static final long SECONDS_MAX = 60;
 
-    /** Returns the examples of a schema. */
+    /** Builds the examples for a schema. */
     public static Emission of(Schema schema) {
         Resource resource = Resource.getDefault().merge(Resource.create(Examples.resource(schema)));
         InMemoryMetricReader metrics = InMemoryMetricReader.create();
@@ -67,10 +67,10 @@ public record Emission(Collection<MetricData> metrics, List<SpanData> spans, Lis
     }
 
     /**
-     * Sends the examples to an OTLP receiver, and waits for its answers.
+     * Sends the examples to an OTLP receiver and waits for its responses.
      *
-     * @param endpoint a URL without path
-     * @return what went wrong; empty if the receiver took all of it
+     * @param endpoint a URL without a path
+     * @return the error, or empty if the receiver accepted everything
      */
     public Optional<String> send(String endpoint, Protocol protocol) {
         try (OtlpExporters exporters = OtlpExporters.of(endpoint, protocol)) {
@@ -87,7 +87,7 @@ public record Emission(Collection<MetricData> metrics, List<SpanData> spans, Lis
 
     private static String reason(@Nullable Throwable failure) {
         if (failure == null) {
-            return "no answer in time";
+            return "timed out";
         }
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return String.valueOf(cause.getMessage());

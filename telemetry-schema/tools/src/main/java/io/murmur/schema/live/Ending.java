@@ -3,54 +3,54 @@ package io.murmur.schema.live;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a live-check ends: on request, after a time, or when nothing has arrived for a while. */
+/** Decides when a live-check stops: on request, after a fixed duration, or after a period of inactivity. */
 public final class Ending {
-    private final long beganNanos = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final @Nullable Duration duration;
     private final @Nullable Duration inactivity;
-    private long lastNanos = beganNanos;
-    private boolean asked;
+    private long lastNanos = startNanos;
+    private boolean stopRequested;
 
     /**
-     * An ending.
+     * Starts both timers.
      *
-     * @param duration null for no such end
-     * @param inactivity null for no such end
+     * @param duration null for no limit
+     * @param inactivity null for no limit
      */
     public Ending(@Nullable Duration duration, @Nullable Duration inactivity) {
         this.duration = duration;
         this.inactivity = inactivity;
     }
 
-    /** Notes that something has arrived. */
+    /** Resets the inactivity timer. */
     public synchronized void active() {
         lastNanos = System.nanoTime();
     }
 
-    /** Ends the live-check now. */
+    /** Stops the live-check now. */
     public synchronized void ask() {
-        asked = true;
+        stopRequested = true;
         notifyAll();
     }
 
-    /** Waits for the end. */
+    /** Blocks until the live-check should stop. */
     public synchronized void await() throws InterruptedException {
         long left = left();
-        while (!asked && left > 0) {
+        while (!stopRequested && left > 0) {
             if (left == Long.MAX_VALUE) {
                 wait();
             } else {
-                // a millisecond more than it takes: never 0, which would be for ever
+                // Round up, because wait(0) blocks forever.
                 wait(left / 1_000_000 + 1);
             }
             left = left();
         }
     }
 
-    /** Returns the nanoseconds until the end, if nothing arrives. */
+    /** Returns the nanoseconds until the next timeout. */
     private long left() {
         long now = System.nanoTime();
-        return Math.min(left(duration, now - beganNanos), left(inactivity, now - lastNanos));
+        return Math.min(left(duration, now - startNanos), left(inactivity, now - lastNanos));
     }
 
     private static long left(@Nullable Duration limit, long sinceNanos) {

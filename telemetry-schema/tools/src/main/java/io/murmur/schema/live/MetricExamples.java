@@ -6,7 +6,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.List;
 
-/** Measurements of every metric of a schema, with each set of its attributes. */
+/** Records an example measurement for each attribute set of each metric. */
 final class MetricExamples {
     private static final double HALF = 0.5;
 

@@ -14,15 +14,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The three exporters to one OTLP receiver. */
+/** The span, metric and log exporters for one OTLP receiver. */
 record OtlpExporters(SpanExporter spans, MetricExporter metrics, LogRecordExporter logs) implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long CLOSE_SECONDS_MAX = 5;
 
     /**
-     * Returns the exporters to an endpoint.
+     * Creates the exporters.
      *
-     * @param endpoint a URL without path
+     * @param endpoint a URL without a path
      */
     static OtlpExporters of(String endpoint, Protocol protocol) {
         return switch (protocol) {

@@ -24,25 +24,28 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
-/** Takes OTLP over HTTP: binary protobuf, with or without gzip. A refusal carries a {@code Status}, as OTLP asks. */
+/**
+ * Receives OTLP over HTTP, as binary protobuf with optional gzip. Error responses contain a {@code Status}, as OTLP
+ * requires.
+ */
 final class OtlpHttp implements AutoCloseable {
     private static final String PROTOBUF = "application/x-protobuf";
 
     private final HttpServer server;
     private final Consumer<List<Told>> samples;
 
-    /** Reads the samples of a body. */
-    private interface Reading {
+    /** Parses a request body into samples. */
+    private interface BodyParser {
         List<Told> of(byte[] body) throws InvalidProtocolBufferException;
     }
 
-    /** Says why a request is refused. */
-    private static final class Refused extends Exception {
+    /** Rejects a request with an HTTP status. */
+    private static final class Rejected extends Exception {
         private static final long serialVersionUID = 1;
 
         private final int status;
 
-        Refused(int status, String message) {
+        Rejected(int status, String message) {
             super(message);
             this.status = status;
         }
@@ -52,7 +55,7 @@ final class OtlpHttp implements AutoCloseable {
         this.samples = samples;
         this.server = HttpServer.create(address, 0);
         server.setExecutor(threads);
-        server.createContext("/", exchange -> answer(exchange, null, Status.getDefaultInstance()));
+        server.createContext("/", exchange -> respond(exchange, null, Status.getDefaultInstance()));
         serve(
                 "/v1/traces",
                 body -> OtlpSamples.of(ExportTraceServiceRequest.parseFrom(body)),
@@ -77,59 +80,59 @@ final class OtlpHttp implements AutoCloseable {
         server.stop(0);
     }
 
-    private void serve(String path, Reading reading, Message accepted) {
+    private void serve(String path, BodyParser parser, Message accepted) {
         server.createContext(path, exchange -> {
-            // a context is a prefix
+            // Contexts match by prefix, so check the exact path.
             boolean here = exchange.getRequestURI().getPath().equals(path);
-            answer(exchange, here ? reading : null, accepted);
+            respond(exchange, here ? parser : null, accepted);
         });
     }
 
-    private void answer(HttpExchange exchange, @Nullable Reading reading, Message accepted) throws IOException {
+    private void respond(HttpExchange exchange, @Nullable BodyParser parser, Message accepted) throws IOException {
         try (exchange) {
             try {
-                if (reading == null) {
-                    throw new Refused(
-                            404, "there is no " + exchange.getRequestURI().getPath());
+                if (parser == null) {
+                    throw new Rejected(
+                            404, "no such path: " + exchange.getRequestURI().getPath());
                 }
-                samples.accept(reading.of(body(exchange)));
+                samples.accept(parser.of(body(exchange)));
                 send(exchange, 200, accepted);
             } catch (InvalidProtocolBufferException e) {
-                refuse(exchange, 400, "not such a request: " + e.getMessage());
-            } catch (Refused e) {
-                refuse(exchange, e.status, String.valueOf(e.getMessage()));
+                reject(exchange, 400, "malformed request: " + e.getMessage());
+            } catch (Rejected e) {
+                reject(exchange, e.status, String.valueOf(e.getMessage()));
             }
         }
     }
 
-    private static byte[] body(HttpExchange exchange) throws IOException, Refused {
+    private static byte[] body(HttpExchange exchange) throws IOException, Rejected {
         if (!exchange.getRequestMethod().equals("POST")) {
-            throw new Refused(405, "only POST");
+            throw new Rejected(405, "only POST");
         }
         String type = header(exchange, "Content-Type").split(";", 2)[0].strip();
         if (!type.equals(PROTOBUF)) {
-            throw new Refused(415, "only " + PROTOBUF + ", not '" + type + "'");
+            throw new Rejected(415, "only " + PROTOBUF + ", not '" + type + "'");
         }
         String encoding = header(exchange, "Content-Encoding");
         return switch (encoding) {
             case "", "identity" -> bounded(exchange.getRequestBody());
             case "gzip" -> unpacked(exchange.getRequestBody());
-            default -> throw new Refused(415, "only gzip, not '" + encoding + "'");
+            default -> throw new Rejected(415, "only gzip, not '" + encoding + "'");
         };
     }
 
-    private static byte[] unpacked(InputStream packed) throws IOException, Refused {
+    private static byte[] unpacked(InputStream packed) throws IOException, Rejected {
         try (InputStream unpacked = new GZIPInputStream(packed)) {
             return bounded(unpacked);
         } catch (ZipException | EOFException e) {
-            throw new Refused(400, "not gzip: " + e.getMessage());
+            throw new Rejected(400, "not gzip: " + e.getMessage());
         }
     }
 
-    private static byte[] bounded(InputStream body) throws IOException, Refused {
+    private static byte[] bounded(InputStream body) throws IOException, Rejected {
         byte[] bytes = body.readNBytes(OtlpServer.BODY_BYTES_MAX + 1);
         if (bytes.length > OtlpServer.BODY_BYTES_MAX) {
-            throw new Refused(413, "more than " + OtlpServer.BODY_BYTES_MAX + " bytes");
+            throw new Rejected(413, "more than " + OtlpServer.BODY_BYTES_MAX + " bytes");
         }
         return bytes;
     }
@@ -139,7 +142,7 @@ final class OtlpHttp implements AutoCloseable {
         return value == null ? "" : value.strip().toLowerCase(Locale.ROOT);
     }
 
-    private static void refuse(HttpExchange exchange, int status, String message) throws IOException {
+    private static void reject(HttpExchange exchange, int status, String message) throws IOException {
         send(
                 exchange,
                 status,

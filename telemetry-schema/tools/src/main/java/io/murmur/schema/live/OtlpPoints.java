@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes samples of the points of an OTLP metric. */
+/** Converts the data points of an OTLP metric to samples. */
 final class OtlpPoints {
     private OtlpPoints() {}
 
@@ -31,7 +31,7 @@ final class OtlpPoints {
         };
     }
 
-    /** Returns an id in hexadecimal. It is empty if the id has another length. */
+    /** Returns an ID in hexadecimal, or an empty string if it has the wrong length. */
     static String hex(ByteString id, int bytes) {
         return id.size() == bytes ? HexFormat.of().formatHex(id.toByteArray()) : "";
     }

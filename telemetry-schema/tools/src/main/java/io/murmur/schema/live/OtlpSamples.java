@@ -26,11 +26,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes samples of an OTLP request: each resource, then each scope and its signals. */
+/** Converts an OTLP request to samples: each resource, then each of its scopes with their signals. */
 public final class OtlpSamples {
     private static final Sample.Resource NO_RESOURCE = new Sample.Resource(List.of());
 
-    private final List<Told> told = new ArrayList<>();
+    private final List<Told> received = new ArrayList<>();
 
     private OtlpSamples() {}
 
@@ -43,7 +43,7 @@ public final class OtlpSamples {
                 ofScope.getMetricsList().forEach(metric -> samples.add(metric(metric), resource));
             }
         }
-        return samples.told;
+        return samples.received;
     }
 
     public static List<Told> of(ExportTraceServiceRequest request) {
@@ -55,7 +55,7 @@ public final class OtlpSamples {
                 ofScope.getSpansList().forEach(span -> samples.add(span(span), resource));
             }
         }
-        return samples.told;
+        return samples.received;
     }
 
     public static List<Told> of(ExportLogsServiceRequest request) {
@@ -67,11 +67,11 @@ public final class OtlpSamples {
                 ofScope.getLogRecordsList().forEach(log -> samples.add(log(log), resource));
             }
         }
-        return samples.told;
+        return samples.received;
     }
 
     private void add(Sample sample, Sample.Resource resource) {
-        told.add(new Told(sample, resource));
+        received.add(new Told(sample, resource));
     }
 
     private Sample.Resource resource(boolean present, Resource resource) {

@@ -22,9 +22,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** Listens for OTLP on loopback, over gRPC and HTTP, and hands on the samples of each request. */
+/** Listens for OTLP on loopback, over gRPC and HTTP, and passes each request's samples to a consumer. */
 public final class OtlpServer implements AutoCloseable {
-    /** The most bytes of a request, both as it is sent and when it is unpacked. A longer one is refused. */
+    /** The maximum size of a request, both before and after decompression. */
     static final int BODY_BYTES_MAX = 4 << 20;
 
     private static final int THREADS = 4;
@@ -35,10 +35,10 @@ public final class OtlpServer implements AutoCloseable {
     private final OtlpHttp http;
 
     /**
-     * Opens both ports.
+     * Starts listening on both ports.
      *
-     * @param grpcPort 0 for any free one
-     * @param httpPort 0 for any free one
+     * @param grpcPort 0 for any free port
+     * @param httpPort 0 for any free port
      */
     public OtlpServer(int grpcPort, int httpPort, Consumer<List<Told>> samples) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -77,31 +77,32 @@ public final class OtlpServer implements AutoCloseable {
                 new TraceServiceGrpc.TraceServiceImplBase() {
                     @Override
                     public void export(
-                            ExportTraceServiceRequest request, StreamObserver<ExportTraceServiceResponse> answer) {
+                            ExportTraceServiceRequest request, StreamObserver<ExportTraceServiceResponse> observer) {
                         samples.accept(OtlpSamples.of(request));
-                        answer(answer, ExportTraceServiceResponse.getDefaultInstance());
+                        respond(observer, ExportTraceServiceResponse.getDefaultInstance());
                     }
                 },
                 new MetricsServiceGrpc.MetricsServiceImplBase() {
                     @Override
                     public void export(
-                            ExportMetricsServiceRequest request, StreamObserver<ExportMetricsServiceResponse> answer) {
+                            ExportMetricsServiceRequest request,
+                            StreamObserver<ExportMetricsServiceResponse> observer) {
                         samples.accept(OtlpSamples.of(request));
-                        answer(answer, ExportMetricsServiceResponse.getDefaultInstance());
+                        respond(observer, ExportMetricsServiceResponse.getDefaultInstance());
                     }
                 },
                 new LogsServiceGrpc.LogsServiceImplBase() {
                     @Override
                     public void export(
-                            ExportLogsServiceRequest request, StreamObserver<ExportLogsServiceResponse> answer) {
+                            ExportLogsServiceRequest request, StreamObserver<ExportLogsServiceResponse> observer) {
                         samples.accept(OtlpSamples.of(request));
-                        answer(answer, ExportLogsServiceResponse.getDefaultInstance());
+                        respond(observer, ExportLogsServiceResponse.getDefaultInstance());
                     }
                 });
     }
 
-    private static <T extends Message> void answer(StreamObserver<T> answer, T response) {
-        answer.onNext(response);
-        answer.onCompleted();
+    private static <T extends Message> void respond(StreamObserver<T> observer, T response) {
+        observer.onNext(response);
+        observer.onCompleted();
     }
 }

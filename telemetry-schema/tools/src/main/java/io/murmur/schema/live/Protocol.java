@@ -1,6 +1,6 @@
 package io.murmur.schema.live;
 
-/** The protocol that carries OTLP. */
+/** The transport for OTLP. */
 public enum Protocol {
     GRPC,
     HTTP

@@ -16,9 +16,9 @@ import java.util.Map;
 /**
  * The result of a live-check.
  *
- * @param verdicts on every sample, as far as they were kept
- * @param leftOut the number of samples that are only counted
- * @param violations how often each was found
+ * @param verdicts those of the retained samples
+ * @param leftOut the number of samples that were counted but not retained
+ * @param violations the number of occurrences of each violation
  */
 public record Report(
         Statistics statistics,
@@ -28,7 +28,7 @@ public record Report(
         Map<Finding, Long> violations) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Prints the report for people: each violation, what was never seen, and a line of sums. */
+    /** Prints a human-readable report: the violations, the declarations never seen, and a summary line. */
     public void print(PrintWriter out) {
         violations.forEach((finding, count) -> out.println(finding + (count > 1 ? " (" + count + " times)" : "")));
         if (!violations.isEmpty()) {
@@ -50,9 +50,9 @@ public record Report(
                 100 * coverage.share());
     }
 
-    /** Writes the report of Weaver's live-check, with the figures that Weaver does not have beside it. */
+    /** Writes the report in the format of Weaver's live-check, with additional fields of our own. */
     public void writeJson(PrintWriter out) throws IOException {
-        // the writer stays open: it is not ours
+        // The caller owns the writer, so leave it open.
         JsonGenerator json = JSON.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         json.useDefaultPrettyPrinter();
         json.writeStartObject();

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Names a sample, its parts and the findings as Weaver's report does. */
+/** Converts samples and their findings to the JSON of Weaver's report. */
 final class SampleJson {
     private SampleJson() {}
 
-    /** Returns a sample in an envelope that names its kind. */
+    /** Returns a sample's fields, wrapped in an object keyed by its kind. */
     static Map<String, Object> of(SampleVerdict verdict) {
         return Map.of(verdict.sample().kind(), fields(verdict));
     }
@@ -25,28 +25,28 @@ final class SampleJson {
     private static Map<String, @Nullable Object> fields(SampleVerdict verdict) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         switch (verdict.sample()) {
-            case Sample.Attribute told -> {
-                fields.put("name", told.name());
-                fields.put("value", told.value());
-                fields.put("type", told.type());
+            case Sample.Attribute sample -> {
+                fields.put("name", sample.name());
+                fields.put("value", sample.value());
+                fields.put("type", sample.type());
             }
             case Sample.Resource _ -> put("attributes", Sample.Attribute.class, verdict, fields);
-            case Sample.Scope told -> scope(told, verdict, fields);
-            case Sample.Span told -> span(told, verdict, fields);
-            case Sample.SpanEvent told -> {
-                fields.put("name", told.name());
+            case Sample.Scope sample -> scope(sample, verdict, fields);
+            case Sample.Span sample -> span(sample, verdict, fields);
+            case Sample.SpanEvent sample -> {
+                fields.put("name", sample.name());
                 put("attributes", Sample.Attribute.class, verdict, fields);
             }
             case Sample.SpanLink _ -> put("attributes", Sample.Attribute.class, verdict, fields);
-            case Sample.Metric told -> {
-                fields.put("name", told.name());
-                fields.put("instrument", told.instrument());
-                fields.put("unit", told.unit());
+            case Sample.Metric sample -> {
+                fields.put("name", sample.name());
+                fields.put("instrument", sample.instrument());
+                fields.put("unit", sample.unit());
                 put("data_points", Sample.Point.class, verdict, fields);
             }
-            case Sample.Point told -> point(told, verdict, fields);
-            case Sample.Exemplar told -> exemplar(told, verdict, fields);
-            case Sample.Log told -> log(told, verdict, fields);
+            case Sample.Point sample -> point(sample, verdict, fields);
+            case Sample.Exemplar sample -> exemplar(sample, verdict, fields);
+            case Sample.Log sample -> log(sample, verdict, fields);
         }
         fields.put("live_check_result", result(verdict));
         return fields;
@@ -62,27 +62,27 @@ final class SampleJson {
                         .toList());
     }
 
-    private static void scope(Sample.Scope told, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
-        fields.put("name", told.name());
-        fields.put("version", told.version());
-        fields.put("schema_url", told.schemaUrl());
+    private static void scope(Sample.Scope sample, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
+        fields.put("name", sample.name());
+        fields.put("version", sample.version());
+        fields.put("schema_url", sample.schemaUrl());
         put("attributes", Sample.Attribute.class, verdict, fields);
-        fields.put("dropped_attributes_count", told.droppedAttributes());
+        fields.put("dropped_attributes_count", sample.droppedAttributes());
     }
 
-    private static void span(Sample.Span told, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
-        Sample.Status status = told.status();
-        fields.put("name", told.name());
-        fields.put("kind", told.spanKind().name().toLowerCase(Locale.ROOT));
+    private static void span(Sample.Span sample, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
+        Sample.Status status = sample.status();
+        fields.put("name", sample.name());
+        fields.put("kind", sample.spanKind().name().toLowerCase(Locale.ROOT));
         fields.put("status", status == null ? null : Map.of("code", status.code(), "message", status.message()));
         put("attributes", Sample.Attribute.class, verdict, fields);
         put("span_events", Sample.SpanEvent.class, verdict, fields);
         put("span_links", Sample.SpanLink.class, verdict, fields);
     }
 
-    private static void point(Sample.Point told, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
+    private static void point(Sample.Point sample, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
         put("attributes", Sample.Attribute.class, verdict, fields);
-        switch (told) {
+        switch (sample) {
             case Sample.NumberPoint point -> {
                 fields.put("value", point.value());
                 fields.put("flags", point.flags());
@@ -110,23 +110,23 @@ final class SampleJson {
         put("exemplars", Sample.Exemplar.class, verdict, fields);
     }
 
-    private static void exemplar(Sample.Exemplar told, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
-        Instant time = Instant.ofEpochSecond(0, told.timeUnixNanos());
+    private static void exemplar(Sample.Exemplar sample, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
+        Instant time = Instant.ofEpochSecond(0, sample.timeUnixNanos());
         put("filtered_attributes", Sample.Attribute.class, verdict, fields);
-        fields.put("value", told.value());
+        fields.put("value", sample.value());
         fields.put("timestamp", DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atOffset(ZoneOffset.UTC)));
-        fields.put("span_id", told.spanId());
-        fields.put("trace_id", told.traceId());
+        fields.put("span_id", sample.spanId());
+        fields.put("trace_id", sample.traceId());
     }
 
-    private static void log(Sample.Log told, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
-        fields.put("event_name", told.eventName());
-        fields.put("severity_number", told.severityNumber());
-        fields.put("severity_text", told.severityText());
-        fields.put("body", told.body());
+    private static void log(Sample.Log sample, SampleVerdict verdict, Map<String, @Nullable Object> fields) {
+        fields.put("event_name", sample.eventName());
+        fields.put("severity_number", sample.severityNumber());
+        fields.put("severity_text", sample.severityText());
+        fields.put("body", sample.body());
         put("attributes", Sample.Attribute.class, verdict, fields);
-        fields.put("trace_id", told.traceId().isEmpty() ? null : told.traceId());
-        fields.put("span_id", told.spanId().isEmpty() ? null : told.spanId());
+        fields.put("trace_id", sample.traceId().isEmpty() ? null : sample.traceId());
+        fields.put("span_id", sample.spanId().isEmpty() ? null : sample.spanId());
     }
 
     private static Map<String, @Nullable Object> result(SampleVerdict verdict) {

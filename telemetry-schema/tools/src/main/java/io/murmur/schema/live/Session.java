@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One live-check. It takes the samples that arrive, and gathers the findings. Any thread may add samples. What it keeps
- * is bounded, however long it lasts. Beyond the bounds it only counts.
+ * One live-check, which checks received samples and collects the findings. Thread-safe. Memory is bounded: beyond the
+ * limits, samples and findings are only counted.
  */
 public final class Session {
-    /** The most samples of a report, with all their parts. */
+    /** The maximum number of samples in a report, including nested ones. */
     private static final int SAMPLES_MAX = 100_000;
 
     private static final int FINDINGS_MAX = 10_000;
@@ -31,9 +31,9 @@ public final class Session {
     private long leftOut;
 
     /**
-     * Makes a session in which nothing has arrived.
+     * Creates an empty session.
      *
-     * @param keeping whether the report has each sample, and not only the sums
+     * @param keeping whether the report includes each sample as well as the totals
      */
     public Session(Schema schema, boolean keeping) {
         this.checker = new SampleChecker(schema);
@@ -47,10 +47,10 @@ public final class Session {
         samples.forEach(this::one);
     }
 
-    private synchronized void one(Told told) {
-        SampleVerdict verdict = checker.check(told.sample(), told.resource());
+    private synchronized void one(Told received) {
+        SampleVerdict verdict = checker.check(received.sample(), received.resource());
         statistics.add(verdict);
-        coverage.saw(told.sample());
+        coverage.saw(received.sample());
         verdict.all()
                 .flatMap(each -> each.findings().stream())
                 .filter(Finding::violation)

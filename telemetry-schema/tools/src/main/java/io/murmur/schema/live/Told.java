@@ -3,8 +3,8 @@ package io.murmur.schema.live;
 import io.murmur.schema.check.Sample;
 
 /**
- * A sample with the resource that it is about.
+ * A received sample and its resource.
  *
- * @param resource without attributes if it came with none
+ * @param resource has no attributes if none was sent
  */
 public record Told(Sample sample, Sample.Resource resource) {}

@@ -1,7 +1,7 @@
 /**
- * Checks signals that arrive over OTLP against a registry. {@link io.murmur.schema.live.OtlpServer} listens,
- * {@link io.murmur.schema.live.Session} gathers the findings, and {@link io.murmur.schema.live.Report} has the shape of
- * the report of Weaver's live-check. {@link io.murmur.schema.live.Emission} sends an example of every signal.
+ * Checks signals received over OTLP against a registry. {@link io.murmur.schema.live.OtlpServer} listens,
+ * {@link io.murmur.schema.live.Session} collects the findings, and {@link io.murmur.schema.live.Report} prints them in
+ * the format of Weaver's live-check. {@link io.murmur.schema.live.Emission} sends an example of every signal.
  */
 @NullMarked
 package io.murmur.schema.live;

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A registry without problems.
+ * A validated registry.
  *
- * @param registry with the signals and entities that it imports
- * @param attributes every attribute that a definition refers to, by its key, here or in OpenTelemetry's own conventions
- * @param imported every attribute of the groups that it imports, whether a definition refers to it or not
+ * @param registry includes the imported signals and entities
+ * @param attributes all referenced attributes by key, whether defined here or by OpenTelemetry
+ * @param imported all attributes of the imported groups, referenced or not
  */
 public record Checked(
         Registry registry, Map<String, Definition.Attribute> attributes, List<Definition.Attribute> imported) {
     /**
-     * Reads a folder, resolves the references in its files, and applies the rules.
+     * Reads a registry's directory, resolves its references and applies the rules.
      *
-     * @throws InvalidRegistry with the problems of the first of these steps that found any
+     * @throws InvalidRegistry with the problems of the first step that fails
      */
     public static Checked read(Path folder) throws IOException {
         Registry registry = RegistryReader.read(folder);

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Finds how a registry differs from an earlier one, and which changes break its users. The rules are OpenTelemetry's
- * for stable conventions ("Telemetry stability", and the compatibility policy of the semantic conventions). They apply
- * whatever the stability. Wording may change freely.
+ * Compares a registry with an earlier one and identifies breaking changes. It applies OpenTelemetry's rules for stable
+ * conventions ("Telemetry stability", and the compatibility policy of the semantic conventions) at every stability
+ * level. Changes of wording are ignored.
  */
 public final class Comparison {
     private static final String OPTIONAL = "opt_in";
@@ -28,7 +28,7 @@ public final class Comparison {
 
     private Comparison() {}
 
-    /** Returns all differences, by kind of definition in the order of the registries. */
+    /** Returns all differences, grouped by kind of definition, in registry order. */
     public static List<RegistryChange> of(Registry before, Registry now) {
         Comparison comparison = new Comparison();
         comparison.each("attribute", before.attributes(), now.attributes(), comparison::attribute);
@@ -45,7 +45,7 @@ public final class Comparison {
         earlier.forEach((name, old) -> {
             T fresh = later.get(name);
             if (fresh == null) {
-                changes.add(new RegistryChange(old.place(), true, "the " + what + " '" + name + "' is gone", true));
+                changes.add(new RegistryChange(old.place(), true, "the " + what + " '" + name + "' was removed", true));
             } else {
                 both.accept(old, fresh);
             }
@@ -63,8 +63,6 @@ public final class Comparison {
         return named;
     }
 
-    // --- what is defined -------------------------------------------------------------------------------------------
-
     private void attribute(Attribute old, Attribute fresh) {
         same(fresh, "type", old.type(), fresh.type());
         Map<String, Member> later = byName(fresh.members(), Member::id);
@@ -72,9 +70,11 @@ public final class Comparison {
         earlier.forEach((id, member) -> {
             Member now = later.get(id);
             if (now == null) {
-                breaks(fresh.place(), "'" + fresh.name() + "' has no value '" + id + "' any more");
+                breaks(fresh.place(), "'" + fresh.name() + "' no longer has the value '" + id + "'");
             } else if (!now.value().equals(member.value())) {
-                breaks(now.place(), "'" + fresh.name() + "' says '" + now.value() + "' for '" + member.value() + "'");
+                breaks(
+                        now.place(),
+                        "'" + fresh.name() + "' uses '" + now.value() + "' instead of '" + member.value() + "'");
             }
         });
         later.forEach((id, member) -> {
@@ -87,9 +87,9 @@ public final class Comparison {
     private void metric(Metric old, Metric fresh) {
         same(fresh, "instrument", old.instrument(), fresh.instrument());
         same(fresh, "unit", old.unit(), fresh.unit());
-        same(fresh, "type of value", old.valueType(), fresh.valueType());
+        same(fresh, "value type", old.valueType(), fresh.valueType());
         associations(old, fresh);
-        // any attribute that is there by default tells time series apart
+        // Any attribute that is present by default is part of a time series' identity.
         references(
                 fresh,
                 old.references(),
@@ -114,15 +114,14 @@ public final class Comparison {
         references(fresh, old.description(), fresh.description(), Comparison::isWeaker, _ -> false);
     }
 
-    // --- parts -----------------------------------------------------------------------------------------------------
-
     private void associations(Signal old, Signal fresh) {
         old.entities().stream()
                 .filter(entity -> !fresh.entities().contains(entity))
-                .forEach(entity -> breaks(fresh.place(), "'" + fresh.name() + "' is not told of '" + entity + "' now"));
+                .forEach(entity ->
+                        breaks(fresh.place(), "'" + fresh.name() + "' is no longer associated with '" + entity + "'"));
     }
 
-    /** Decides whether a difference between two references to one attribute breaks users. */
+    /** Decides whether a change to an attribute reference is breaking. */
     private interface Breaking {
         boolean is(Reference before, Reference now);
     }
@@ -134,7 +133,7 @@ public final class Comparison {
         earlier.forEach((name, old) -> {
             Reference fresh = later.get(name);
             if (fresh == null) {
-                note(of.place(), "'" + of.name() + "' has no '" + name + "' any more", !isOptional(old));
+                note(of.place(), "'" + of.name() + "' no longer has '" + name + "'", !isOptional(old));
             } else if (!fresh.requirement().equals(old.requirement())) {
                 String levels = "' is " + fresh.requirement() + ", was " + old.requirement();
                 note(fresh.place(), "'" + name + "' of '" + of.name() + levels, both.is(old, fresh));
@@ -151,7 +150,7 @@ public final class Comparison {
         return reference.requirement().equals(OPTIONAL);
     }
 
-    /** Returns whether an attribute that users could count on may now be missing. */
+    /** Returns whether an attribute that users could rely on may now be absent. */
     private static boolean isWeaker(Reference before, Reference now) {
         return before.requirement().equals(REQUIRED) || (isOptional(now) && !isOptional(before));
     }

@@ -3,7 +3,7 @@ package io.murmur.schema.registry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One definition of a registry, as it is written. References are names. */
+/** One definition in a registry, with its references unresolved. */
 public sealed interface Definition {
     /** The type of attributes that have members. */
     String ENUM = "enum";
@@ -15,7 +15,7 @@ public sealed interface Definition {
 
     String brief();
 
-    /** Returns how far the definition may still change, in OpenTelemetry's words. */
+    /** Returns the OpenTelemetry stability level. */
     default String stability() {
         return RegistryReader.DEVELOPMENT;
     }
@@ -24,7 +24,7 @@ public sealed interface Definition {
      * An attribute.
      *
      * @param type one of {@link RegistryReader#TYPES}, or {@link #ENUM}
-     * @param examples of its values, if it has no members
+     * @param examples example values, unless it is an enum
      */
     record Attribute(
             Place place,
@@ -36,14 +36,14 @@ public sealed interface Definition {
             String stability)
             implements Definition {}
 
-    /** A value that an attribute may have. */
+    /** A member of an enum attribute. */
     record Member(Place place, String id, String value, String brief) {}
 
     /**
      * A reference to an attribute.
      *
      * @param requirement required, conditionally_required, recommended or opt_in
-     * @param condition when it is required; only if that is conditional
+     * @param condition null unless it is conditionally required
      */
     record Reference(
             Place place,
@@ -55,7 +55,7 @@ public sealed interface Definition {
     sealed interface Signal extends Definition {
         List<Reference> references();
 
-        /** Returns the entities that the signal is about. */
+        /** Returns the associated entity types. */
         List<String> entities();
     }
 
@@ -63,7 +63,7 @@ public sealed interface Definition {
      * A metric.
      *
      * @param valueType int or double
-     * @param basic what of it belongs to the small set of metrics; null if nothing does
+     * @param basic null if the metric is not in the basic set
      */
     record Metric(
             Place place,
@@ -79,18 +79,18 @@ public sealed interface Definition {
             implements Signal {}
 
     /**
-     * What of a metric belongs to the small set.
+     * How a metric is exported in the basic set.
      *
-     * @param by the attributes that tell its series apart
-     * @param only the values of those that are told; empty for all
-     * @param bounds of the buckets of a histogram
+     * @param by the attributes to retain
+     * @param only the values of those attributes to export; empty for all
+     * @param bounds the bucket bounds of a histogram
      */
     record Basic(List<String> by, List<String> only, List<String> bounds) {}
 
     /**
      * A span.
      *
-     * @param title the span's own name, with attributes in braces
+     * @param title its emitted name, with attribute placeholders in braces
      */
     record Span(
             Place place,
@@ -107,7 +107,7 @@ public sealed interface Definition {
     record Event(Place place, String name, String brief, List<String> entities, List<Reference> references)
             implements Signal {}
 
-    /** An entity that signals are about. */
+    /** An entity that signals are associated with. */
     record Entity(
             Place place,
             String name,

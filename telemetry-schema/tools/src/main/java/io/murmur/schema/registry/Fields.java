@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Reads the fields of one mapping by name. A field that is missing, of the wrong shape or unknown becomes a problem.
- */
+/** Reads the fields of one mapping by name, and reports missing, mistyped and unknown fields as problems. */
 final class Fields {
     private final Tree.Mapping mapping;
     private final List<RegistryProblem> problems;
@@ -18,8 +16,7 @@ final class Fields {
     }
 
     /**
-     * Returns the fields of a node. A field outside {@code known} is a problem. A node that is no mapping has no
-     * fields.
+     * Returns the fields of a node, reporting any that are not in {@code known}. A node that is not a mapping has none.
      */
     static Fields of(Tree node, List<RegistryProblem> problems, String... known) {
         if (!(node instanceof Tree.Mapping mapping)) {
@@ -44,7 +41,7 @@ final class Fields {
         return mapping.fields().containsKey(name);
     }
 
-    /** Returns the node of a field. If it is missing, notes a problem and returns the mapping itself. */
+    /** Returns a field's node. If it is missing, reports a problem and returns the mapping itself. */
     Tree node(String name) {
         Tree value = mapping.fields().get(name);
         if (value == null) {
@@ -54,7 +51,7 @@ final class Fields {
         return value;
     }
 
-    /** Returns the text of a field that must be there. */
+    /** Returns a required string field. */
     String text(String name) {
         if (!has(name)) {
             problems.add(new RegistryProblem(place(), "'" + name + "' is missing"));
@@ -63,7 +60,7 @@ final class Fields {
         return text(name, "");
     }
 
-    /** Returns the text of a field that may be left out. */
+    /** Returns an optional string field. */
     String text(String name, String otherwise) {
         Tree value = mapping.fields().get(name);
         if (value == null) {
@@ -72,11 +69,11 @@ final class Fields {
         if (value instanceof Tree.Scalar scalar && !scalar.text().isEmpty()) {
             return scalar.text();
         }
-        problems.add(new RegistryProblem(value.place(), "'" + name + "' must be a text"));
+        problems.add(new RegistryProblem(value.place(), "'" + name + "' must be a string"));
         return otherwise;
     }
 
-    /** Returns the text of a field, which must be one of a few. */
+    /** Returns a string field that must be one of {@code choices}. */
     String choice(String name, List<String> choices) {
         String text = text(name);
         if (!text.isEmpty() && !choices.contains(text)) {
@@ -87,7 +84,7 @@ final class Fields {
         return text;
     }
 
-    /** Returns the items of a list. There are none if the field is left out. */
+    /** Returns the items of a list field, or none if it is absent. */
     <T> List<T> list(String name, Function<Tree, T> item) {
         Tree value = mapping.fields().get(name);
         List<T> items = new ArrayList<>();

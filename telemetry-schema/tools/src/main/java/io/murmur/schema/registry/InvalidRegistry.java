@@ -3,7 +3,7 @@ package io.murmur.schema.registry;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Thrown for a registry with problems. The message has one on each line. */
+/** Thrown for an invalid registry. The message has one problem per line. */
 public final class InvalidRegistry extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,9 +1,9 @@
 package io.murmur.schema.registry;
 
 /**
- * A line of a file.
+ * A source location.
  *
- * @param line from 1
+ * @param line starts at 1
  */
 public record Place(String file, int line) {
     @Override

@@ -3,7 +3,7 @@ package io.murmur.schema.registry;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All definitions in the files of a registry, in their order. */
+/** All definitions of a registry, in file order. */
 public record Registry(
         String schemaUrl,
         List<Definition.Attribute> attributes,
@@ -13,7 +13,7 @@ public record Registry(
         List<Definition.Entity> entities,
         Imports imports) {
 
-    /** Returns the definitions of both registries, under the name of this one. */
+    /** Returns the definitions of both registries, with this one's schema URL and imports. */
     Registry with(Registry other) {
         return new Registry(
                 schemaUrl,

@@ -1,6 +1,6 @@
 package io.murmur.schema.registry;
 
-/** A problem of a registry, and where it is. */
+/** An error in a registry, and its source location. */
 public record RegistryProblem(Place place, String message) {
     @Override
     public String toString() {

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads a folder of Weaver's {@code definition/2} files. It knows the part of that format that this registry uses, and
- * takes everything else for a problem.
+ * Reads a directory of Weaver's {@code definition/2} files. It supports only the part of the format that this registry
+ * uses, and reports anything else as a problem.
  */
 public final class RegistryReader {
-    /** The types of attributes that have no members. */
+    /** The types of non-enum attributes. */
     public static final List<String> TYPES =
             List.of("boolean", "int", "double", "string", "boolean[]", "int[]", "double[]", "string[]");
 
@@ -30,7 +30,7 @@ public final class RegistryReader {
     private static final List<String> STABILITIES =
             List.of("development", "alpha", "beta", "release_candidate", "stable");
     private static final List<String> REQUIREMENTS = List.of("required", "recommended", "opt_in");
-    /** The stability of every definition. */
+    /** The stability of all of Murmur's definitions. */
     static final String DEVELOPMENT = "development";
 
     private static final String MANIFEST = "manifest.yaml";
@@ -52,12 +52,12 @@ public final class RegistryReader {
     }
 
     /**
-     * Reads every file of a folder.
+     * Reads every YAML file in a directory.
      *
      * @throws InvalidRegistry with all problems found
      */
     public static Registry read(Path folder) throws IOException {
-        // nothing of ours is promised yet
+        // None of our definitions is stable yet.
         RegistryReader reader = new RegistryReader(List.of(DEVELOPMENT));
         List<Path> files;
         try (Stream<Path> paths = Files.list(folder)) {

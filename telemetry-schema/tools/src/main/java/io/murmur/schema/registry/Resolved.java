@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Makes the schema that signals are checked against of a registry. The Java that is generated from the same registry
- * has an equal one.
+ * Converts a registry to the schema that signals are checked against. The Java generated from the same registry has an
+ * equal schema.
  */
 public final class Resolved {
     private final Map<String, Definition.Attribute> attributes;
@@ -28,7 +28,7 @@ public final class Resolved {
         this.attributes = attributes;
     }
 
-    /** Returns the schema of a registry without problems. */
+    /** Returns the schema of a validated registry. */
     public static Schema schema(Checked checked) {
         Registry registry = checked.registry();
         Resolved resolved = new Resolved(checked.attributes());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the attributes and entities that a registry refers to. It defines some, and imports others from OpenTelemetry.
+ * Resolves a registry's references to attributes and entities, whether defined locally or imported from OpenTelemetry.
  */
 public final class Resolver {
     private static final String IMPORT_PREFIX = "registry.";
@@ -23,9 +23,9 @@ public final class Resolver {
     }
 
     /**
-     * Returns a registry with everything that it refers to.
+     * Returns the registry together with everything that it refers to.
      *
-     * @throws InvalidRegistry if a reference has no definition, or a definition or an import has no use
+     * @throws InvalidRegistry if a reference is undefined, or a definition or an import is unused
      */
     static Checked resolve(Registry registry) {
         return new Resolver(registry).resolve();
@@ -49,7 +49,7 @@ public final class Resolver {
         registry.references().forEach(reference -> {
             used.add(reference.name());
             if (!attributes.containsKey(reference.name())) {
-                borrowed(reference);
+                resolveImported(reference);
             }
         });
         own.forEach((name, attribute) -> {
@@ -59,13 +59,13 @@ public final class Resolver {
         });
     }
 
-    private void borrowed(Definition.Reference reference) {
+    private void resolveImported(Definition.Reference reference) {
         String group = IMPORT_PREFIX + Upstream.namespace(reference.name());
         Definition.Attribute attribute = Upstream.find(reference.name());
         if (attribute == null) {
             problems.add(new RegistryProblem(
                     reference.place(), "'" + reference.name() + "' is defined neither here nor by OpenTelemetry"));
-        } else if (registry.imports().attributeGroups().stream().noneMatch(asked -> asked.matches(group))) {
+        } else if (registry.imports().attributeGroups().stream().noneMatch(entry -> entry.matches(group))) {
             problems.add(new RegistryProblem(
                     reference.place(), "'" + reference.name() + "' needs '" + group + "' among the imports"));
         } else {
@@ -73,13 +73,11 @@ public final class Resolver {
         }
     }
 
-    // --- imports ---------------------------------------------------------------------------------------------------
-
     private Registry imports() {
         for (Import group : registry.imports().attributeGroups()) {
             if (!group.pattern().startsWith(IMPORT_PREFIX)
                     || Upstream.imported(List.of(group)).isEmpty()) {
-                vain(group);
+                reportUnmatched(group);
             }
         }
         Registry upstream = Upstream.signals();
@@ -88,7 +86,7 @@ public final class Resolver {
                 upstream.schemaUrl(),
                 List.of(),
                 matching("", upstream.metrics(), imports.metrics()),
-                // older files of upstream call spans by their group
+                // OpenTelemetry's older files name spans by their group ID.
                 matching("span.", upstream.spans(), imports.spans()),
                 List.of(),
                 matching("", upstream.entities(), imports.entities()),
@@ -107,7 +105,7 @@ public final class Resolver {
     private <T extends Definition> List<T> matching(String prefix, List<T> upstream, List<Import> imports) {
         for (Import each : imports) {
             if (upstream.stream().noneMatch(definition -> each.matches(prefix + definition.name()))) {
-                vain(each);
+                reportUnmatched(each);
             }
         }
         return upstream.stream()
@@ -115,8 +113,8 @@ public final class Resolver {
                 .toList();
     }
 
-    private void vain(Import asked) {
-        problems.add(new RegistryProblem(asked.place(), "'" + asked.pattern() + "' imports nothing"));
+    private void reportUnmatched(Import entry) {
+        problems.add(new RegistryProblem(entry.place(), "'" + entry.pattern() + "' imports nothing"));
     }
 
     private void entities(Registry all) {

@@ -11,16 +11,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks names by OpenTelemetry's rules for attributes, metrics, events and units, and by those for this registry's
- * namespace. The rules are in the naming guidance of the semantic conventions ("General naming considerations",
- * "Instrument units").
+ * Checks a registry against OpenTelemetry's rules for attributes, metrics, events and units, and against those for
+ * Murmur's namespace. See "General naming considerations" and "Instrument units" in the semantic conventions.
  */
 public final class Rules {
     static final String NAMESPACE = "murmur.";
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9]*(_[a-z0-9]+)*");
     private static final Pattern SENTENCE = Pattern.compile("\\p{Upper}.*\\.");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^}]*)}");
-    /** The case-sensitive units of UCUM that the conventions use, and annotations for what is counted. */
+    /** The case-sensitive UCUM units that the conventions use, and annotations for counts. */
     private static final Pattern UNIT = Pattern.compile("1|s|By|Cel|Hz|V|W|J|%|\\{[a-z]+(_[a-z]+)*}");
 
     private final List<RegistryProblem> problems = new ArrayList<>();
@@ -96,7 +95,7 @@ public final class Rules {
             }
         }
         if (signal.entities().isEmpty()) {
-            report(signal.place(), "'" + signal.name() + "' is told of no entity");
+            report(signal.place(), "'" + signal.name() + "' is not associated with an entity");
         }
     }
 
@@ -105,24 +104,24 @@ public final class Rules {
             report(metric.place(), "'" + metric.unit() + "' is not a unit of UCUM that the conventions use");
         }
         if (metric.name().matches(".*[._]total")) {
-            report(metric.place(), "the name of a metric does not end in 'total'");
+            report(metric.place(), "a metric name must not end in 'total'");
         }
         if (metric.name().endsWith(".duration")
                 && !(metric.unit().equals("s") && metric.valueType().equals("double"))) {
-            report(metric.place(), "a duration is a double in seconds");
+            report(metric.place(), "a duration must be a double in seconds");
         }
     }
 
     private void entity(Definition.Entity entity) {
         name(entity);
         if (entity.identity().isEmpty()) {
-            report(entity.place(), "nothing tells one '" + entity.name() + "' from another");
+            report(entity.place(), "'" + entity.name() + "' has no identifying attribute");
         }
     }
 
     private void title(Definition.Span span) {
         if (!span.name().endsWith("." + span.kind())) {
-            report(span.place(), "the type of a span ends with its kind, '." + span.kind() + "'");
+            report(span.place(), "the type of a span must end with its kind, '." + span.kind() + "'");
         }
         Matcher placeholders = PLACEHOLDER.matcher(span.title());
         while (placeholders.find()) {
@@ -131,7 +130,7 @@ public final class Rules {
                     .anyMatch(reference -> reference.name().equals(key)
                             && reference.requirement().equals("required"));
             if (!known) {
-                report(span.place(), "the name refers to '" + key + "', which is no required attribute of the span");
+                report(span.place(), "the name refers to '" + key + "', which is not a required attribute of the span");
             }
         }
     }
@@ -146,14 +145,16 @@ public final class Rules {
         }
     }
 
-    /** Checks that names still differ in generated code, which writes both a dot and an underscore as an underscore. */
+    /** Checks that names remain distinct in generated code, where dots become underscores. */
     private void namesDifferInCode(String what, List<? extends Definition> definitions) {
         Map<String, String> seen = new HashMap<>();
         for (Definition definition : definitions) {
             String name = definition.name();
             String first = seen.putIfAbsent(name.replace('.', '_'), name);
             if (first != null && !first.equals(name)) {
-                report(definition.place(), "the " + what + " '" + name + "' is called in code as '" + first + "' is");
+                report(
+                        definition.place(),
+                        "the " + what + " '" + name + "' has the same name in code as '" + first + "'");
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** YAML with the line of each node. */
+/** A YAML tree with the line number of each node. */
 public sealed interface Tree {
     Place place();
 
@@ -21,19 +21,19 @@ public sealed interface Tree {
 
     record Sequence(Place place, List<Tree> items) implements Tree {}
 
-    /** A text, a number or a truth value, as it is written. It is empty for null. */
+    /** A string, number or boolean as written; empty for null. */
     record Scalar(Place place, String text) implements Tree {}
 
     /**
-     * Reads a file that holds one document.
+     * Reads a file that contains one document.
      *
-     * @throws InvalidRegistry if it is no YAML, is empty, or has a key twice
+     * @throws InvalidRegistry if it is not YAML, is empty, or has a duplicate key
      */
     static Tree read(Path file) throws IOException {
         return of(Objects.requireNonNull(file.getFileName()).toString(), Files.readString(file));
     }
 
-    /** Reads a text as {@link #read} does. The text comes from a file with this name. */
+    /** Parses a string like {@link #read}, using {@code name} as the file name. */
     static Tree of(String name, String text) throws IOException {
         try (JsonParser parser = new YAMLFactory().createParser(text)) {
             if (parser.nextToken() == null) {
@@ -63,7 +63,7 @@ public sealed interface Tree {
             Place at = new Place(place.file(), parser.currentTokenLocation().getLineNr());
             parser.nextToken();
             if (fields.put(name, node(parser, place.file())) != null) {
-                throw invalid(at, "'" + name + "' is said twice");
+                throw invalid(at, "'" + name + "' is defined twice");
             }
         }
         return new Mapping(place, fields);

@@ -17,19 +17,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * OpenTelemetry's own conventions. Its artifacts for Java have the attributes, so this repository repeats neither their
- * types nor their values. No artifact has the kinds and attributes of signals and entities, so those that this registry
- * imports are files here.
+ * OpenTelemetry's semantic conventions. Attribute types and values are read from its Java artifacts. Those lack the
+ * kinds and attributes of signals and entities, so the imported ones are defined in resource files.
  */
 final class Upstream {
     private static final String PACKAGE = "io.opentelemetry.semconv.";
     private static final String STABLE = "%sAttributes";
     private static final List<String> PLACES = List.of(STABLE, "incubating.%sIncubatingAttributes");
-    /** Namespaces that have a group of their own. The group around them does not contain it. */
+    /** Nested namespaces that form their own group, separate from the enclosing one. */
     private static final List<String> SUBGROUPS =
             List.of("service.peer", "otel.component", "otel.event", "otel.scope", "user_agent.os");
 
-    /** The attributes that are in the group of another namespace. */
+    /** The prefix of attributes that belong to another namespace's group. */
     private static final String SYNTHETIC = "user_agent.synthetic.";
 
     private static final String SYNTHETIC_GROUP = "user_agent.os";
@@ -44,7 +43,7 @@ final class Upstream {
         return namespace(List.of(namespace(key))).get(key);
     }
 
-    /** Returns all attributes of the groups that a registry imports, in their order. */
+    /** Returns all attributes of the imported groups, in import order. */
     static List<Definition.Attribute> imported(List<Imports.Import> groups) {
         return groups.stream()
                 .map(Imports.Import::pattern)
@@ -54,7 +53,7 @@ final class Upstream {
                 .toList();
     }
 
-    /** Returns the group of an attribute. It is that of its namespace, unless the namespace has groups within. */
+    /** Returns an attribute's group: its subgroup if it has one, otherwise its top-level namespace. */
     private static String groupOf(String key) {
         if (key.startsWith(SYNTHETIC)) {
             return SYNTHETIC_GROUP;
@@ -95,7 +94,7 @@ final class Upstream {
                         }
                     }
                 } catch (IllegalAccessException e) {
-                    throw new IllegalStateException("a public field that nobody may read", e);
+                    throw new IllegalStateException("cannot read a public field", e);
                 }
             }
         }
@@ -107,14 +106,17 @@ final class Upstream {
         return new Definition.Attribute(
                 PLACE,
                 key.getKey(),
-                "Of OpenTelemetry's semantic conventions.",
+                "Defined by OpenTelemetry's semantic conventions.",
                 members.isEmpty() ? type(key) : Definition.ENUM,
                 members,
                 List.of(),
                 place.equals(STABLE) ? "stable" : "development");
     }
 
-    /** By value; a stable attribute may have values that are not, which are in the other place. */
+    /**
+     * Returns an enum's members sorted by value. A stable attribute may have unstable members in the incubating
+     * artifact.
+     */
     private static List<Definition.Member> members(String key) throws IllegalAccessException {
         String values = pascal(constant(key).toLowerCase(Locale.ROOT));
         Map<String, Definition.Member> members = new TreeMap<>();
@@ -126,7 +128,8 @@ final class Upstream {
                     for (Field field : nested.getFields()) {
                         if (Modifier.isStatic(field.getModifiers()) && field.get(null) instanceof String value) {
                             String id = field.getName().toLowerCase(Locale.ROOT);
-                            members.putIfAbsent(value, new Definition.Member(PLACE, id, value, "As upstream has it."));
+                            members.putIfAbsent(
+                                    value, new Definition.Member(PLACE, id, value, "Defined by OpenTelemetry."));
                         }
                     }
                 }
@@ -139,7 +142,7 @@ final class Upstream {
         try {
             return Optional.of(Class.forName(PACKAGE + place.formatted(pascal(namespace))));
         } catch (ClassNotFoundException absent) {
-            return Optional.empty(); // then it is in the other place, or nowhere
+            return Optional.empty(); // The namespace is in the other artifact, or does not exist.
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A name's words, to be written the way a language writes names. */
+/** The words of a name, for converting between naming conventions. */
 record Words(List<String> words) {
     static Words of(String name) {
         return new Words(List.of(name.toLowerCase(Locale.ROOT).split("[._ ]+")));

@@ -1,11 +1,11 @@
 /**
- * Reads a registry of signals, and compares it with an earlier one.
+ * Reads, validates and compares registries of signals.
  *
- * <p>{@link io.murmur.schema.registry.Tree} reads YAML with lines. {@link io.murmur.schema.registry.RegistryReader}
- * makes {@link io.murmur.schema.registry.Definition}s of it. {@link io.murmur.schema.registry.Resolver} finds what they
- * refer to, here or in OpenTelemetry's own conventions. {@link io.murmur.schema.registry.Rules} checks names.
- * {@link io.murmur.schema.registry.Comparison} finds changes that break users of an earlier registry. Each fault is a
- * {@link io.murmur.schema.registry.RegistryProblem} with its file and line, and stops the build.
+ * <p>{@link io.murmur.schema.registry.Tree} parses YAML with line numbers, and
+ * {@link io.murmur.schema.registry.RegistryReader} converts it to {@link io.murmur.schema.registry.Definition}s.
+ * {@link io.murmur.schema.registry.Resolver} resolves their references, locally or in OpenTelemetry's conventions.
+ * {@link io.murmur.schema.registry.Rules} checks names, and {@link io.murmur.schema.registry.Comparison} finds breaking
+ * changes. Each error is a {@link io.murmur.schema.registry.RegistryProblem} with a file and line, and fails the build.
  */
 @NullMarked
 package io.murmur.schema.registry;

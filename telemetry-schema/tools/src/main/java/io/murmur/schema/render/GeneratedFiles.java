@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files of a checkout that are made from the registry: the reference, the dashboards, the rules and the Java. */
+/** The files generated from the registry: the reference, the dashboards, the rules and the Java constants. */
 public final class GeneratedFiles {
     private static final Path TEMPLATES = Path.of("telemetry-schema/templates/registry");
     private static final List<String> TARGETS = List.of("docs", "rules", "dashboards");
@@ -15,9 +15,9 @@ public final class GeneratedFiles {
     private GeneratedFiles() {}
 
     /**
-     * Renders all of them.
+     * Renders all files.
      *
-     * @param root the checkout that has the templates
+     * @param root the checkout that contains the templates
      * @param document a {@link ResolvedDocument}
      */
     public static List<Rendered> render(Path root, JsonNode document) throws IOException {

@@ -20,7 +20,7 @@ import net.thisptr.jackson.jq.Scope;
 import net.thisptr.jackson.jq.Versions;
 import net.thisptr.jackson.jq.exception.JsonQueryException;
 
-/** Fills the templates of a {@link TemplateFolder} with a registry, byte for byte as Weaver does. */
+/** Renders the templates of a {@link TemplateFolder} for a registry, with the same output as Weaver. */
 public final class Renderer {
     private static final String SUFFIX = ".j2";
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -37,7 +37,7 @@ public final class Renderer {
                 .withTrimBlocks(whitespace.trimBlocks())
                 .withLstripBlocks(whitespace.lstripBlocks())
                 .withKeepTrailingNewline(whitespace.keepTrailingNewline())
-                // what is filled in may hold braces of its own
+                // Substituted values may contain braces.
                 .withNestedInterpretationEnabled(false)
                 .withLegacyOverrides(LegacyOverrides.ALL)
                 .withMaxOutputSize(0)
@@ -49,7 +49,7 @@ public final class Renderer {
      * Renders every template.
      *
      * @param document a {@link ResolvedDocument}
-     * @throws InvalidTemplates if a filter or a template is wrong
+     * @throws InvalidTemplates if a filter or a template is invalid
      */
     public List<Rendered> render(JsonNode document) throws IOException {
         List<Rendered> files = new ArrayList<>();

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A resolved registry as JSON, in the second format that Weaver shows to filters. It has the part of that format that
- * the templates here use, with Weaver's names and Weaver's order.
+ * A resolved registry as JSON, in the v2 format that Weaver passes to filters. It contains the part of that format that
+ * our templates use, with Weaver's names and order.
  */
 public final class ResolvedDocument {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -32,7 +32,7 @@ public final class ResolvedDocument {
         ObjectNode document =
                 JSON.objectNode().put("schema_url", checked.registry().schemaUrl());
         ObjectNode registry = document.putObject("registry");
-        // without those that only an imported signal has, as with Weaver
+        // Like Weaver, omit attributes that only imported signals use.
         registry.set(
                 "attributes",
                 sorted(
@@ -84,10 +84,10 @@ public final class ResolvedDocument {
         annotations.putObject("code_generation").put("metric_value_type", metric.valueType());
         Definition.Basic basic = metric.basic();
         if (basic != null) {
-            ObjectNode told = annotations.putObject("murmur").putObject("basic");
-            basic.by().forEach(told.putArray("by")::add);
-            basic.only().forEach(told.putArray("only")::add);
-            ArrayNode bounds = told.putArray("bounds");
+            ObjectNode node = annotations.putObject("murmur").putObject("basic");
+            basic.by().forEach(node.putArray("by")::add);
+            basic.only().forEach(node.putArray("only")::add);
+            ArrayNode bounds = node.putArray("bounds");
             basic.bounds().forEach(bound -> bounds.add(new BigDecimal(bound)));
         }
         return json;

@@ -18,21 +18,21 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
- * A folder of templates with its {@code weaver.yaml}. Of Weaver's configuration it knows the part that the folders here
- * use, and refuses the rest.
+ * A directory of templates and its {@code weaver.yaml}. It supports only the settings that our templates use, and
+ * rejects the rest.
  *
- * @param params what every filter may use as {@code $name}, unless a template says otherwise
+ * @param params available to every filter as {@code $name}, unless a template overrides them
  */
 public record TemplateFolder(
         Path folder, WhitespaceControl whitespaceControl, Map<String, JsonNode> params, List<Template> templates) {
     private static final String CONFIG = "weaver.yaml";
-    /** More aliases than a shared filter needs, and too few to expand to anything large. */
+    /** Enough for a shared filter, but too few for a large alias expansion. */
     private static final int ALIASES_MAX = 100;
 
-    /** Which line breaks around the blocks of a template are removed. */
+    /** Controls which whitespace around template blocks is removed. */
     public record WhitespaceControl(boolean trimBlocks, boolean lstripBlocks, boolean keepTrailingNewline) {}
 
-    /** Whether a template is filled once, or once for each item. */
+    /** Whether a template is rendered once, or once per item. */
     public enum ApplicationMode {
         SINGLE,
         EACH
@@ -42,10 +42,9 @@ public record TemplateFolder(
      * One template.
      *
      * @param template its file
-     * @param filter in jq; makes what the template sees as {@code ctx}
-     * @param fileName a template for the name of the generated file; the template's own name without the suffix if
-     *     there is none
-     * @param params added to those of the folder, or in their place
+     * @param filter a jq filter whose result the template sees as {@code ctx}
+     * @param fileName a template for the output's name; null for the template's own name without its suffix
+     * @param params extend or override those of the directory
      */
     public record Template(
             String template,
@@ -54,7 +53,7 @@ public record TemplateFolder(
             @Nullable String fileName,
             Map<String, JsonNode> params) {}
 
-    /** The contents of {@code weaver.yaml}, as it is written. */
+    /** The raw contents of {@code weaver.yaml}. */
     private record Config(
             @Nullable WhitespaceControl whitespaceControl,
             @Nullable Map<String, JsonNode> params,
@@ -68,16 +67,16 @@ public record TemplateFolder(
             @Nullable Map<String, JsonNode> params) {}
 
     /**
-     * Reads a folder.
+     * Reads a directory.
      *
-     * @throws InvalidTemplates if its {@code weaver.yaml} has settings that this renderer does not know
+     * @throws InvalidTemplates if its {@code weaver.yaml} has unsupported settings
      */
     public static TemplateFolder read(Path folder) throws IOException {
         Path file = folder.resolve(CONFIG);
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(ALIASES_MAX);
         try {
-            // aliases let templates share a filter, which Jackson's own YAML does not follow
+            // Templates share a filter through aliases, which Jackson's YAML parser does not resolve.
             Object yaml = new Yaml(new SafeConstructor(options)).load(Files.readString(file));
             Config config = JsonMapper.builder()
                     .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -115,7 +114,7 @@ public record TemplateFolder(
                 entry.params() == null ? Map.of() : entry.params());
     }
 
-    /** Returns what a template's filter may use by name. {@code $params} is all of it, as with Weaver. */
+    /** Returns the variables of a template's filter. As in Weaver, {@code $params} contains them all. */
     Map<String, JsonNode> paramsOf(Template template) {
         Map<String, JsonNode> all = new HashMap<>(params);
         all.putAll(template.params());

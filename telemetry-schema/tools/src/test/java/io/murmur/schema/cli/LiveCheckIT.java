@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code murmur schema live-check} as a process of its own, fed by another one or by an SDK here. */
+/** Runs {@code murmur schema live-check} as a separate process, fed by {@code emit} or by an in-process SDK. */
 class LiveCheckIT {
     private static final Pattern READY = Pattern.compile(
             "listening on 127\\.0\\.0\\.1: OTLP over gRPC at (\\d+), over HTTP at (\\d+), admin at (\\d+)");
@@ -43,7 +43,7 @@ class LiveCheckIT {
         started.forEach(Process::destroyForcibly);
     }
 
-    /** A running live-check, and where it listens. */
+    /** A running live-check and its ports. */
     private record Listening(Process process, int grpc, int http, int admin) {
         int stop() throws Exception {
             try (HttpClient client = HttpClient.newHttpClient()) {
@@ -58,7 +58,7 @@ class LiveCheckIT {
             return process.waitFor();
         }
 
-        String told() throws IOException {
+        String output() throws IOException {
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -89,15 +89,15 @@ class LiveCheckIT {
         all.addAll(List.of(arguments));
         Process process = run(all.toArray(String[]::new));
         BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
-        StringBuilder said = new StringBuilder();
+        StringBuilder stderr = new StringBuilder();
         for (@Nullable String line = err.readLine(); line != null; line = err.readLine()) {
             Matcher ready = READY.matcher(line);
             if (ready.matches()) {
                 return new Listening(process, port(ready, 1), port(ready, 2), port(ready, 3));
             }
-            said.append(line).append('\n');
+            stderr.append(line).append('\n');
         }
-        throw new AssertionError("never listened: " + said);
+        throw new AssertionError("never listened: " + stderr);
     }
 
     private static int port(Matcher ready, int group) {
@@ -105,23 +105,23 @@ class LiveCheckIT {
     }
 
     @Test
-    void whatIsEmittedIsAllThatIsDeclared() throws Exception {
+    void emitCoversTheEntireRegistry() throws Exception {
         Listening live = listen();
         Process emit = run("emit", "--registry", "../registry", "--endpoint", "http://127.0.0.1:" + live.grpc());
 
         assertEquals(0, emit.waitFor());
         assertEquals(0, live.stop());
-        String told = live.told();
-        assertTrue(told.matches("[0-9,]+ samples: 0 violations, .*; 100\\.0 % of the registry seen\n"), told);
+        String output = live.output();
+        assertTrue(output.matches("[0-9,]+ samples: 0 violations, .*; 100\\.0 % of the registry seen\n"), output);
     }
 
     @Test
-    void aViolationIsToldAndFails() throws Exception {
+    void aViolationIsReportedAndFailsTheCheck() throws Exception {
         Listening live = listen("--json");
         violate(live.http());
 
         assertEquals(1, live.stop());
-        JsonNode report = new ObjectMapper().readTree(live.told());
+        JsonNode report = new ObjectMapper().readTree(live.output());
         assertEquals(
                 1, report.at("/statistics/advice_type_counts/missing_metric").asInt());
         assertEquals(
@@ -144,31 +144,31 @@ class LiveCheckIT {
     }
 
     @Test
-    void whoeverEndsTheProcessGetsTheReportAndTheCode() throws Exception {
+    void aSignalStillProducesTheReportAndExitCode() throws Exception {
         Listening live = listen();
         violate(live.http());
-        // as Ctrl-C does, by a signal; Process.destroy() would close what is yet to be read
+        // Send a signal, like Ctrl-C. Process.destroy() would close the unread output.
         live.process().toHandle().destroy();
 
         assertEquals(1, live.process().waitFor());
-        String told = live.told();
+        String output = live.output();
         assertTrue(
-                told.startsWith(
+                output.startsWith(
                         "violation missing_metric, metric 'murmur.cups': Metric does not exist in the registry.\n"),
-                told);
+                output);
     }
 
     @Test
-    void itEndsWhenNothingArrivesAnyMore() throws Exception {
+    void stopsAfterTheInactivityTimeout() throws Exception {
         Listening live = listen("--inactivity-timeout", "1");
 
         assertTrue(live.process().waitFor(1, TimeUnit.MINUTES));
         assertEquals(0, live.process().exitValue());
-        assertTrue(live.told().contains("\n0 samples: 0 violations"));
+        assertTrue(live.output().contains("\n0 samples: 0 violations"));
     }
 
     @Test
-    void itEndsAfterTheTimeItWasGiven() throws Exception {
+    void stopsAfterTheGivenDuration() throws Exception {
         Listening live = listen("--seconds", "1");
 
         assertTrue(live.process().waitFor(1, TimeUnit.MINUTES));
@@ -176,7 +176,7 @@ class LiveCheckIT {
     }
 
     @Test
-    void aPortThatIsTakenIsSaidSo() throws Exception {
+    void aPortInUseIsReported() throws Exception {
         Listening live = listen();
         Process second = run(
                 "live-check",
@@ -190,9 +190,9 @@ class LiveCheckIT {
                 String.valueOf(live.http()));
 
         assertEquals(2, second.waitFor());
-        String said = new String(second.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(said.startsWith("murmur schema: "), said);
-        assertTrue(said.contains("Address already in use"), said);
+        String stderr = new String(second.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(stderr.startsWith("murmur schema: "), stderr);
+        assertTrue(stderr.contains("Address already in use"), stderr);
     }
 
     private static void violate(int httpPort) throws IOException {

@@ -37,7 +37,12 @@ class SchemaCommandTest {
     }
 
     @Test
-    void whatIsWrongIsPrintedWithFileAndLine() throws IOException {
+    void theRegistryIsCompatibleWithTheLastRelease() {
+        assertEquals(0, run("diff", "--registry", "../registry", "--baseline", "../baseline"), () -> out + "" + err);
+    }
+
+    @Test
+    void anErrorIsPrintedWithFileAndLine() throws IOException {
         copy(Path.of("../registry"), folder);
         replace(folder.resolve("events.yaml"), "murmur.agent.refutation", "murmur.agent.Refutation");
 
@@ -48,7 +53,7 @@ class SchemaCommandTest {
     }
 
     @Test
-    void whatIsWrongIsPrintedForProgramsToo() throws IOException {
+    void anErrorIsPrintedAsJson() throws IOException {
         copy(Path.of("../registry"), folder);
         replace(folder.resolve("events.yaml"), "murmur.agent.refutation", "murmur.agent.Refutation");
 
@@ -59,7 +64,7 @@ class SchemaCommandTest {
     }
 
     @Test
-    void aChangeThatBreaksNobodyIsNoFailure() throws IOException {
+    void diffIgnoresChangesOfWording() throws IOException {
         copy(Path.of("../registry"), folder);
         replace(folder.resolve("entities.yaml"), "brief: An agent of the swarm.", "brief: One agent.");
 
@@ -68,7 +73,7 @@ class SchemaCommandTest {
     }
 
     @Test
-    void aChangeThatBreaksIsOne() throws IOException {
+    void diffFailsOnAChangedUnit() throws IOException {
         copy(Path.of("../registry"), folder);
         replace(folder.resolve("metrics.yaml"), "unit: \"{round}\"", "unit: \"{turn}\"");
 
@@ -111,19 +116,19 @@ class SchemaCommandTest {
     }
 
     @Test
-    void aFolderThatIsNotThereIsNamed() {
+    void aMissingDirectoryIsReported() {
         assertEquals(2, run("check", "--registry", "nowhere"));
-        assertEquals("murmur schema: there is no nowhere\n", err.toString());
+        assertEquals("murmur schema: no such file or directory: nowhere\n", err.toString());
     }
 
     @Test
-    void aCommandMustBeSaid() {
+    void aSubcommandIsRequired() {
         assertEquals(2, run());
-        assertTrue(err.toString().startsWith("Say what to do.\n"), err::toString);
+        assertTrue(err.toString().startsWith("Missing subcommand.\n"), err::toString);
     }
 
     @Test
-    void theLauncherStartsIt() throws IOException {
+    void theLauncherUsesThisMainClass() throws IOException {
         String launcher = Files.readString(Path.of("../../murmur"));
 
         assertTrue(launcher.contains("main=" + SchemaCommand.class.getName() + "\n"));

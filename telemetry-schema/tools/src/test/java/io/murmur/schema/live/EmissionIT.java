@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is emitted, checked as it arrives over real sockets. */
+/** Checks the emitted examples as they arrive over real sockets. */
 class EmissionIT {
     private final Schema schema = schema();
 
@@ -38,7 +38,7 @@ class EmissionIT {
 
     @ParameterizedTest
     @EnumSource(Protocol.class)
-    void anExampleOfEverythingIsAllThatIsDeclaredAndNothingElse(Protocol protocol) throws IOException {
+    void theExamplesCoverExactlyTheRegistry(Protocol protocol) throws IOException {
         Session session = new Session(schema, true);
         try (OtlpServer server = new OtlpServer(0, 0, session::add)) {
             assertEquals(Optional.empty(), Emission.of(schema).send(endpoint(server, protocol), protocol));
@@ -48,7 +48,7 @@ class EmissionIT {
         assertEquals(Set.of(), report.violations().keySet());
         assertEquals(List.of(), report.coverage().missing());
         assertEquals(0, report.leftOut());
-        // what is in development is said to be so, and an example has no conditions
+        // Unstable signals are reported as such, and examples ignore conditions.
         assertEquals(Set.of(FindingId.NOT_STABLE), found(report));
     }
 
@@ -68,16 +68,16 @@ class EmissionIT {
                 .collect(Collectors.toSet());
     }
 
-    /** So that one checker does for both. */
+    /** One checker can therefore serve both paths. */
     @ParameterizedTest
     @EnumSource(Protocol.class)
-    void whatTravelsIsTheSampleThatItWasInMemory(Protocol protocol) throws IOException {
+    void samplesFromOtlpEqualThoseFromMemory(Protocol protocol) throws IOException {
         Emission emission = Emission.of(schema);
-        List<Told> told = new CopyOnWriteArrayList<>();
-        try (OtlpServer server = new OtlpServer(0, 0, told::addAll)) {
+        List<Told> received = new CopyOnWriteArrayList<>();
+        try (OtlpServer server = new OtlpServer(0, 0, received::addAll)) {
             assertEquals(Optional.empty(), emission.send(endpoint(server, protocol), protocol));
         }
-        Set<Sample> arrived = told.stream()
+        Set<Sample> arrived = received.stream()
                 .map(Told::sample)
                 .filter(sample -> !(sample instanceof Sample.Resource || sample instanceof Sample.Scope))
                 .collect(Collectors.toSet());
@@ -92,16 +92,16 @@ class EmissionIT {
                 arrived);
         assertEquals(
                 Set.of(SdkSamples.of(emission.spans().getFirst().getResource())),
-                told.stream().map(Told::resource).collect(Collectors.toSet()));
+                received.stream().map(Told::resource).collect(Collectors.toSet()));
     }
 
     @Test
-    void whoeverIsNotThereTookNothing() throws IOException {
-        String nobody;
+    void anUnreachableReceiverIsReported() throws IOException {
+        String unreachable;
         try (OtlpServer server = new OtlpServer(0, 0, samples -> {})) {
-            nobody = endpoint(server, Protocol.HTTP);
+            unreachable = endpoint(server, Protocol.HTTP);
         }
-        String problem = Emission.of(schema).send(nobody, Protocol.HTTP).orElseThrow();
+        String problem = Emission.of(schema).send(unreachable, Protocol.HTTP).orElseThrow();
         assertTrue(problem.contains("Failed to connect"), problem);
     }
 }

@@ -19,7 +19,7 @@ import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 
-/** Signals that are wrong in every way that there is. */
+/** Signals with every kind of violation. */
 final class Mistakes {
     private static final AttributeKey<String> STATE = AttributeKey.stringKey("murmur.member.state");
     private static final AttributeKey<String> PEER = AttributeKey.stringKey("murmur.peer.id");

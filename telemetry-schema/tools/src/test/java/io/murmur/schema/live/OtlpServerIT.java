@@ -33,17 +33,17 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** OTLP as it should be and as it should not. */
+/** Valid and invalid OTLP requests. */
 class OtlpServerIT {
     private static final String PROTOBUF = "application/x-protobuf";
 
-    private final List<Told> told = new CopyOnWriteArrayList<>();
+    private final List<Told> received = new CopyOnWriteArrayList<>();
     private final OtlpServer server = open();
     private final HttpClient client = HttpClient.newHttpClient();
 
     private OtlpServer open() {
         try {
-            return new OtlpServer(0, 0, told::addAll);
+            return new OtlpServer(0, 0, received::addAll);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -56,7 +56,7 @@ class OtlpServerIT {
     }
 
     @Test
-    void aRequestIsTakenPackedOrNot() throws Exception {
+    void acceptsRequestsWithAndWithoutGzip() throws Exception {
         byte[] body = request().toByteArray();
 
         HttpResponse<byte[]> plain = post("/v1/logs", PROTOBUF, "identity", body);
@@ -65,42 +65,42 @@ class OtlpServerIT {
         assertEquals(200, plain.statusCode());
         assertEquals(200, packed.statusCode());
         assertArrayEquals(new byte[0], plain.body(), "an answer without any field");
-        assertEquals(2, told.size());
-        assertEquals(told.getFirst(), told.getLast());
-        Sample.Log log = (Sample.Log) told.getFirst().sample();
+        assertEquals(2, received.size());
+        assertEquals(received.getFirst(), received.getLast());
+        Sample.Log log = (Sample.Log) received.getFirst().sample();
         assertEquals("cup.break", log.eventName());
         assertEquals(List.of(new Sample.Attribute("cup.size", 3L)), log.attributes());
         assertEquals("00000000000000000000000000000007", log.traceId());
     }
 
     @Test
-    void whatIsNoSuchRequestIsRefusedAndSaidWhy() throws Exception {
-        assertRefused(400, "not such a request", post("/v1/traces", PROTOBUF, "identity", new byte[] {1, 2, 3}));
-        assertRefused(400, "not gzip", post("/v1/logs", PROTOBUF, "gzip", new byte[] {1, 2, 3}));
-        assertRefused(400, "not gzip", post("/v1/logs", PROTOBUF, "gzip", new byte[0]));
-        assertRefused(415, "only gzip, not 'br'", post("/v1/logs", PROTOBUF, "br", new byte[0]));
-        assertRefused(415, "not 'application/json'", post("/v1/logs", "application/json", "identity", new byte[0]));
-        assertRefused(404, "/v1/cups", post("/v1/cups", PROTOBUF, "identity", new byte[0]));
-        assertRefused(404, "/v1/logs/all", post("/v1/logs/all", PROTOBUF, "identity", new byte[0]));
-        assertRefused(
+    void rejectsInvalidRequestsWithAReason() throws Exception {
+        assertRejected(400, "malformed request", post("/v1/traces", PROTOBUF, "identity", new byte[] {1, 2, 3}));
+        assertRejected(400, "not gzip", post("/v1/logs", PROTOBUF, "gzip", new byte[] {1, 2, 3}));
+        assertRejected(400, "not gzip", post("/v1/logs", PROTOBUF, "gzip", new byte[0]));
+        assertRejected(415, "only gzip, not 'br'", post("/v1/logs", PROTOBUF, "br", new byte[0]));
+        assertRejected(415, "not 'application/json'", post("/v1/logs", "application/json", "identity", new byte[0]));
+        assertRejected(404, "/v1/cups", post("/v1/cups", PROTOBUF, "identity", new byte[0]));
+        assertRejected(404, "/v1/logs/all", post("/v1/logs/all", PROTOBUF, "identity", new byte[0]));
+        assertRejected(
                 405,
                 "only POST",
                 client.send(
                         HttpRequest.newBuilder(uri("/v1/logs")).GET().build(),
                         HttpResponse.BodyHandlers.ofByteArray()));
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), received);
     }
 
     @Test
-    void whatUnpacksToMoreThanTheBoundIsRefused() throws Exception {
+    void rejectsABodyThatDecompressesBeyondTheLimit() throws Exception {
         byte[] bomb = gzip(new byte[OtlpServer.BODY_BYTES_MAX + 1]);
 
         assertTrue(bomb.length < 100_000);
-        assertRefused(413, "more than", post("/v1/logs", PROTOBUF, "gzip", bomb));
+        assertRejected(413, "more than", post("/v1/logs", PROTOBUF, "gzip", bomb));
     }
 
     @Test
-    void overGrpcTheSameIsTakenAndTheSameRefused() throws Exception {
+    void grpcAcceptsValidAndRejectsOversizedRequests() throws Exception {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.grpcPort())
                 .usePlaintext()
                 .build();
@@ -108,8 +108,8 @@ class OtlpServerIT {
             LogsServiceGrpc.LogsServiceBlockingStub stub = LogsServiceGrpc.newBlockingStub(channel);
             assertFalse(stub.export(request()).hasPartialSuccess());
             assertFalse(stub.withCompression("gzip").export(request()).hasPartialSuccess());
-            assertEquals(2, told.size());
-            assertEquals(told.getFirst(), told.getLast());
+            assertEquals(2, received.size());
+            assertEquals(received.getFirst(), received.getLast());
 
             String text = "x".repeat(OtlpServer.BODY_BYTES_MAX);
             ExportLogsServiceRequest tooLong = ExportLogsServiceRequest.newBuilder()
@@ -123,12 +123,12 @@ class OtlpServerIT {
         }
     }
 
-    private static void assertRefused(int status, String message, HttpResponse<byte[]> response) throws Exception {
+    private static void assertRejected(int status, String message, HttpResponse<byte[]> response) throws Exception {
         assertEquals(status, response.statusCode());
         assertEquals(PROTOBUF, response.headers().firstValue("Content-Type").orElse(""));
-        String said = Status.parseFrom(response.body()).getMessage();
-        assertFalse(said.isEmpty());
-        assertTrue(said.contains(message), said);
+        String reason = Status.parseFrom(response.body()).getMessage();
+        assertFalse(reason.isEmpty());
+        assertTrue(reason.contains(message), reason);
     }
 
     private HttpResponse<byte[]> post(String path, String type, String encoding, byte[] body) throws Exception {

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** OpenTelemetry's own Weaver, running its live-check of our registry as a process. */
+/** Runs OpenTelemetry Weaver's live-check on our registry, as a separate process. */
 final class Weaver implements AutoCloseable {
-    /** The folder {@code model} of the semantic conventions that the registry depends on. */
+    /** The {@code model} directory of the semantic conventions that the registry depends on. */
     private static final String CONVENTIONS = "SEMANTIC_CONVENTIONS";
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -43,9 +43,9 @@ final class Weaver implements AutoCloseable {
     }
 
     /**
-     * Begins to listen.
+     * Starts listening.
      *
-     * @param folder an empty one for its files
+     * @param folder an empty working directory
      */
     static Weaver listen(Path folder) throws Exception {
         boolean installed = Stream.of(System.getenv("PATH").split(File.pathSeparator))
@@ -88,7 +88,7 @@ final class Weaver implements AutoCloseable {
         return weaver;
     }
 
-    /** Our registry, with its dependency where it needs no network. */
+    /** Copies our registry, pointing its dependency at a local directory. */
     private static Path registry(Path folder, String conventions) throws IOException {
         Path copy = Files.createDirectory(folder.resolve("registry"));
         try (Stream<Path> files = Files.list(ROOT.resolve("telemetry-schema/registry"))) {
@@ -117,7 +117,7 @@ final class Weaver implements AutoCloseable {
                     return;
                 }
             } catch (ConnectException notYet) {
-                // it resolves the registry first; the wait is for the process, and ends with it
+                // Weaver resolves the registry first; stop waiting if the process exits.
                 process.waitFor(100, TimeUnit.MILLISECONDS);
             }
         }
@@ -136,7 +136,7 @@ final class Weaver implements AutoCloseable {
         return "http://127.0.0.1:" + grpcPort;
     }
 
-    /** Ends the listening, and reads the report. */
+    /** Stops listening and reads the report. */
     JsonNode stop() throws Exception {
         assertEquals(200, send("POST", "/stop").statusCode());
         assertTrue(process.waitFor(SECONDS_MAX, TimeUnit.SECONDS));

@@ -23,24 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Our live-check and Weaver's, of the same signals: every finding of one is a finding of the other, but for what Weaver
- * does not look at.
- */
-@Execution(ExecutionMode.SAME_THREAD) // ports that are free are so for one at a time
+/** Our live-check and Weaver's report the same findings for the same signals, except for checks that Weaver lacks. */
+@Execution(ExecutionMode.SAME_THREAD) // parallel tests could pick the same free port
 class WeaverIT {
-    /** What only we find, whatever it is about. */
+    /** Findings that only our checker reports. */
     private static final Set<String> OURS = Set.of("missing_span", "attribute_not_declared");
 
     @Test
-    void bothFindTheSameInWhatIsAsDeclared(@TempDir Path folder) throws Exception {
+    void bothCheckersAgreeOnValidSignals(@TempDir Path folder) throws Exception {
         Schema schema = Resolved.schema(Checked.read(Path.of("../registry")));
 
         assertSame(schema, Emission.of(schema), folder);
     }
 
     @Test
-    void bothFindTheSameInWhatIsNot(@TempDir Path folder) throws Exception {
+    void bothCheckersAgreeOnInvalidSignals(@TempDir Path folder) throws Exception {
         Schema schema = Resolved.schema(Checked.read(Path.of("../registry")));
 
         assertSame(schema, Mistakes.emission(schema), folder);
@@ -87,7 +84,7 @@ class WeaverIT {
                 "seen_non_registry_events")) {
             assertEquals(seen(weavers.at("/statistics/" + same)), seen(ours.at("/statistics/" + same)), same);
         }
-        // Weaver counts attributes with a variable in their name, which nobody can tell as such
+        // Weaver counts template attributes, which are never emitted under that name.
         assertEquals(
                 weavers.at("/statistics/registry_coverage").asDouble(),
                 ours.at("/statistics/registry_coverage").asDouble(),
@@ -100,14 +97,14 @@ class WeaverIT {
         return names;
     }
 
-    /** Every finding that both look for, with what it is about, sorted. */
+    /** Returns the findings that both checkers support, with their subjects, sorted. */
     private static List<String> findings(JsonNode report) {
         List<String> found = new ArrayList<>();
         for (JsonNode sample : report.get("samples")) {
             String kind = sample.fieldNames().next();
             walk(kind, sample.get(kind), found);
         }
-        // of upstream's definitions, the conventions' artifacts for Java only tell which are stable
+        // The conventions' Java artifacts distinguish only stable from unstable.
         return found.stream()
                 .map(finding -> finding.replaceAll("\\b(alpha|beta|release_candidate)\\b", "development"))
                 .sorted()
@@ -137,7 +134,7 @@ class WeaverIT {
         });
     }
 
-    /** Weaver looks up neither spans nor their events, so it knows not what they must have. */
+    /** Weaver looks up neither spans nor span events, so it does not know their required attributes. */
     private static boolean isCommon(String path, JsonNode finding) {
         String id = finding.get("id").asText();
         boolean ofSpan = path.equals("span") || path.equals("span/span_events");

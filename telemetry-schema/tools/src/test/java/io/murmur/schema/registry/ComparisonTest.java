@@ -29,16 +29,16 @@ class ComparisonTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             type: int            | type: double            | breaking: the type of 'murmur.cup.size' is 'double', was 'int'
-            name: murmur.cups    | name: murmur.mugs       | breaking: the metric 'murmur.cups' is gone;the metric 'murmur.mugs' is new
+            name: murmur.cups    | name: murmur.mugs       | breaking: the metric 'murmur.cups' was removed;the metric 'murmur.mugs' is new
             instrument: counter  | instrument: gauge       | breaking: the instrument of 'murmur.cups' is 'gauge', was 'counter'
             "{cup}"              | "{mug}"                 | breaking: the unit of 'murmur.cups' is '{mug}', was '{cup}'
-            metric_value_type: int | metric_value_type: double | breaking: the type of value of 'murmur.cups' is 'double', was 'int'
-            id: deep_blue, value: deep_blue | id: green, value: green | breaking: 'murmur.cup.colour' has no value 'deep_blue' any more;'murmur.cup.colour' may be 'green'
-            value: deep_blue     | value: blue             | breaking: 'murmur.cup.colour' says 'blue' for 'deep_blue'
+            metric_value_type: int | metric_value_type: double | breaking: the value type of 'murmur.cups' is 'double', was 'int'
+            id: deep_blue, value: deep_blue | id: green, value: green | breaking: 'murmur.cup.colour' no longer has the value 'deep_blue';'murmur.cup.colour' may be 'green'
+            value: deep_blue     | value: blue             | breaking: 'murmur.cup.colour' uses 'blue' instead of 'deep_blue'
             pour {murmur.cup.colour} | pour                | breaking: the name of 'murmur.pour.internal' is 'pour', was 'pour {murmur.cup.colour}'
             requirement_level: required | requirement_level: opt_in | breaking: 'murmur.cup.colour' of 'murmur.cups' is opt_in, was required
             requirement_level: required | requirement_level: recommended | 'murmur.cup.colour' of 'murmur.cups' is recommended, was required
-            ref: error.type      | ref: murmur.cup.size    | breaking: 'murmur.cups' has no 'error.type' any more;breaking: 'murmur.cups' has 'murmur.cup.size'
+            ref: error.type      | ref: murmur.cup.size    | breaking: 'murmur.cups' no longer has 'error.type';breaking: 'murmur.cups' has 'murmur.cup.size'
             brief: A cup was filled. | brief: One was filled. | ``
             """)
     void aChangeIsReported(String right, String other, String changes) throws IOException {
@@ -54,7 +54,7 @@ class ComparisonTest {
     }
 
     @Test
-    void aMetricMayHaveMoreAttributesThatMustBeAskedFor() throws IOException {
+    void aMetricMayGainOptInAttributes() throws IOException {
         String first = "      - ref: error.type";
         String more = "      - ref: murmur.cup.size\n        requirement_level: opt_in\n" + first;
         assertEquals(List.of("'murmur.cups' has 'murmur.cup.size'"), changes(first, more));

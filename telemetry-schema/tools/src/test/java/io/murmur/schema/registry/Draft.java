@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A small correct registry in a folder of its own, to be spoilt. */
+/** A small valid registry in its own directory, into which tests introduce errors. */
 record Draft(Path folder) {
     private static final String MANIFEST = """
             schema_url: https://example.org/schemas/1

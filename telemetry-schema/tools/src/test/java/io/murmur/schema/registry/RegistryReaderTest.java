@@ -27,14 +27,14 @@ class RegistryReaderTest {
             instrument: counter       | instrument: counters      | signals.yaml:21: 'instrument' is 'counters', expected one of counter, updowncounter, gauge, histogram
             kind: internal            | kind: inner               | signals.yaml:33: 'kind' is 'inner', expected one of internal, client, server, producer, consumer
             type: int                 | type: integer             | signals.yaml:6: 'type' is 'integer', expected one of boolean, int, double, string, boolean[], int[], double[], string[]
-            brief: The size of a cup. | brief: [a]                | signals.yaml:8: 'brief' must be a text
+            brief: The size of a cup. | brief: [a]                | signals.yaml:8: 'brief' must be a string
             stability: development    | stability: stable         | signals.yaml:7: 'stability' is 'stable', expected one of development
             examples: [3]             | note: Three.              | signals.yaml:5: 'examples' is missing
-            brief: The size of a cup. | type: string              | signals.yaml:8: 'type' is said twice
+            brief: The size of a cup. | type: string              | signals.yaml:8: 'type' is defined twice
             requirement_level: required | requirement_level: must | signals.yaml:27: 'requirement_level' is 'must', expected one of required, recommended, opt_in
             [registry.error]          | registry.error            | signals.yaml:3: 'attribute_groups' must be a list
             """)
-    void whatIsWrongIsReportedWithItsLine(String right, String wrong, String problems) throws IOException {
+    void anErrorIsReportedWithItsLine(String right, String wrong, String problems) throws IOException {
         Draft draft = Draft.in(folder).with(right, wrong);
 
         assertEquals(List.of(problems.split(";")), draft.problems());

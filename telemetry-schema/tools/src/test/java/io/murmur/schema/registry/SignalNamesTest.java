@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Code knows signals and attributes by what is generated, so that a name changes in one place. */
+/** Code refers to signals and attributes through generated constants, so each name is defined once. */
 class SignalNamesTest {
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Path ROOT = Path.of("../..");
@@ -43,7 +43,7 @@ class SignalNamesTest {
         assertTrue(sources().size() > 100, "the sources are elsewhere");
     }
 
-    /** Entities and spans of one word are words of the language, too. */
+    /** Single-word entity and span names also occur as ordinary words. */
     private static Set<String> names() throws IOException {
         Checked checked = Checked.read(ROOT.resolve("telemetry-schema/registry"));
         Registry registry = checked.registry();

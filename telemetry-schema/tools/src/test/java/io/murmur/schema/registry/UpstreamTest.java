@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is said here of OpenTelemetry's metrics, against what its artifacts for Java say. */
+/** Compares our definitions of OpenTelemetry's metrics with its Java artifacts. */
 class UpstreamTest {
     static Stream<Definition.Metric> metrics() {
         return Upstream.signals().metrics().stream();
@@ -14,7 +14,7 @@ class UpstreamTest {
 
     @ParameterizedTest
     @MethodSource("metrics")
-    void aMetricIsWhatTheArtifactSays(Definition.Metric metric) throws ReflectiveOperationException {
+    void aMetricMatchesTheArtifact(Definition.Metric metric) throws ReflectiveOperationException {
         String namespace = Words.of(Upstream.namespace(metric.name())).pascal();
         String constant = Words.of(metric.name()).screamingSnake();
         Class<?> artifact = Class.forName("io.opentelemetry.semconv.incubating." + namespace + "IncubatingMetrics");

@@ -15,13 +15,16 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The registry against Weaver's own JSON schema of definition/2 files, which lies beside this repository or nowhere. */
+/**
+ * Validates the registry against Weaver's JSON schema for definition/2 files, if that is available outside the
+ * repository.
+ */
 class WeaverSchemaTest {
     private static final Path SCHEMA = Path.of("../../../shared/weaver/semconv.schema.v2.json");
 
     @ParameterizedTest
     @ValueSource(strings = {"attributes", "metrics", "spans", "events", "entities"})
-    void theFileIsWhatWeaverExpects(String file) throws IOException {
+    void theFileMatchesWeaversSchema(String file) throws IOException {
         assumeTrue(Files.exists(SCHEMA), "skipped: Weaver's JSON schema is not at ../shared/weaver of the repository");
         Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(Files.readString(SCHEMA), InputFormat.JSON);

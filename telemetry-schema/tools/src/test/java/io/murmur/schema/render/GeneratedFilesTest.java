@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The documents that are made from the registry and checked in. */
+/** The checked-in files that are generated from the registry. */
 class GeneratedFilesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Path RULES = ROOT.resolve("telemetry-schema/rules");
@@ -71,7 +71,7 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void noDashboardIsLeftOfAnEarlierRegistry() throws IOException {
+    void noObsoleteDashboardIsCheckedIn() throws IOException {
         long generated = documents().stream()
                 .filter(document -> document.name().endsWith(".json"))
                 .count();
@@ -84,7 +84,7 @@ class GeneratedFilesTest {
         for (JsonNode dashboard : dashboards()) {
             Set<String> cells = new HashSet<>();
             Set<Integer> ids = new HashSet<>();
-            // those of a closed row are in it
+            // Includes panels nested in collapsed rows.
             for (JsonNode panel : dashboard.findParents("gridPos")) {
                 String title = dashboard.get("title").asText() + ": "
                         + panel.get("title").asText();
@@ -108,7 +108,7 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void dashboardsAreToldApart() throws IOException {
+    void dashboardUidsAreUnique() throws IOException {
         List<String> ids = dashboards().stream()
                 .map(dashboard -> dashboard.get("uid").asText())
                 .toList();
@@ -116,9 +116,9 @@ class GeneratedFilesTest {
         assertEquals(ids.size(), new HashSet<>(ids).size());
     }
 
-    /** What fires at a moment of a test is the series {@code ALERTS}. */
+    /** The rule tests assert the firing alerts through the {@code ALERTS} series. */
     @Test
-    void everyAlertIsSeenToFireAndThenToEnd() throws IOException {
+    void everyAlertIsTestedToFireAndResolve() throws IOException {
         Set<String> seen = new TreeSet<>();
         for (Path file : ruleTests()) {
             for (JsonNode test :

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** A program of the machine that tests run where there is one. */
+/** An optional external program that tests run if it is installed. */
 record Program(Path file) {
     record Result(int code, String output) {}
 
-    /** The program of this name on the PATH; skips the test where there is none. */
+    /** Finds a program on the PATH, or skips the test. */
     static Program onThePath(String name) {
         Optional<Path> found = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(":"))
@@ -25,7 +25,7 @@ record Program(Path file) {
         return new Program(found.orElseThrow());
     }
 
-    /** Runs it to its end. */
+    /** Runs the program and waits for it to exit. */
     Result run(Path folder, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(file.toString()));
         command.addAll(List.of(arguments));

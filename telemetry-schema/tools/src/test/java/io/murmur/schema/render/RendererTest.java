@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code weaver.yaml} may say, and what comes of it. */
+/** The supported {@code weaver.yaml} settings and their output. */
 class RendererTest {
     private static final String CONFIG = """
             whitespace_control: {trim_blocks: true, lstrip_blocks: true, keep_trailing_newline: true}
@@ -76,7 +76,7 @@ class RendererTest {
             $greeting}'            | $farewell}'            | cups.txt.j2, its filter
             {{ ctx.name }}.txt     | {{ ctx.nome }}.txt     | cup.txt.j2, its file name
             """)
-    void whatIsWrongIsNamed(String right, String wrong, String message) {
+    void anInvalidConfigurationIsReported(String right, String wrong, String message) {
         assertTrue(CONFIG.contains(right), right);
 
         InvalidTemplates invalid = assertThrows(InvalidTemplates.class, () -> render(CONFIG.replace(right, wrong)));
@@ -85,7 +85,7 @@ class RendererTest {
     }
 
     @Test
-    void aTemplateThatAsksForWhatIsNotThereIsNamedWithItsLine() throws IOException {
+    void anUndefinedVariableIsReportedWithItsLine() throws IOException {
         Files.writeString(folder.resolve("cup.txt.j2"), "\n{{ nothing.here }}\n");
 
         InvalidTemplates invalid = assertThrows(InvalidTemplates.class, () -> render(CONFIG));

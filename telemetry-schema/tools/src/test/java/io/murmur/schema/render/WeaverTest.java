@@ -18,21 +18,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What OpenTelemetry's Weaver says of the registry and makes of the templates. It runs where {@code weaver} is on the PATH
- * and {@code SEMANTIC_CONVENTIONS} names the folder {@code model} of the semantic conventions that the registry depends on;
- * {@code WEAVER_POLICIES} names a folder of OpenTelemetry's policies, one folder each.
+ * Runs OpenTelemetry's Weaver on the registry and the templates. Requires {@code weaver} on the PATH, and
+ * {@code SEMANTIC_CONVENTIONS} set to the {@code model} directory of the semantic conventions that the registry depends
+ * on. {@code WEAVER_POLICIES} is a directory with one subdirectory per OpenTelemetry policy.
  */
 class WeaverTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path REGISTRY = ROOT.resolve("telemetry-schema/registry");
 
-    /** The entity {@code service} is stable upstream, and describes itself by an attribute that is not. */
+    /** The entity {@code service} is stable upstream, but has an unstable descriptive attribute. */
     private static final String OF_UPSTREAM = "'service.criticality'";
 
     @TempDir
     Path folder = Path.of("");
 
-    /** A copy of a registry whose dependency is on this machine: a path that the manifest gives goes before any setting. */
+    /** Copies a registry with a local dependency path, because the manifest's path overrides any setting. */
     private Path local(String registry) throws IOException {
         Path copy = Files.createDirectories(folder.resolve(registry));
         try (Stream<Path> files = Files.list(ROOT.resolve("telemetry-schema").resolve(registry))) {
@@ -59,7 +59,7 @@ class WeaverTest {
     private static String[] policies() throws IOException {
         try (Stream<Path> policies = Files.list(named("WEAVER_POLICIES"))) {
             return policies.filter(Files::isDirectory)
-                    // it takes associations for names, where this Weaver has objects, and so knows none
+                    // The policy expects associations to be names, but this Weaver passes objects, so it matches none.
                     .filter(policy -> !policy.endsWith("entity_associations"))
                     .sorted()
                     .flatMap(policy -> Stream.of("--policy", policy.toString()))

@@ -1,4 +1,4 @@
-# What the entities that the registry imports are; see metrics.yaml beside this file.
+# Definitions of the imported entities; see metrics.yaml.
 file_format: definition/2
 entities:
   - type: service

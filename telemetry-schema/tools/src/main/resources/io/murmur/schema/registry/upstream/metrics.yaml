@@ -1,6 +1,6 @@
-# What the metrics that the registry imports are, as OpenTelemetry's semantic conventions 1.43.0 define them: their
-# artifacts for Java lack kinds and attributes. A test compares with the names and units that they have, and another with
-# Weaver, which reads the conventions themselves, where it is on the PATH. © The OpenTelemetry Authors, Apache-2.0.
+# Definitions of the imported metrics, from OpenTelemetry's semantic conventions 1.43.0, whose Java artifacts lack instruments
+# and attributes. One test compares names and units with those artifacts. Another compares with Weaver, if it is on the PATH,
+# which reads the conventions directly. © The OpenTelemetry Authors, Apache-2.0.
 file_format: definition/2
 metrics:
   - name: http.server.request.duration

@@ -1,5 +1,5 @@
-# What the spans that the registry imports are; see metrics.yaml beside this file. Attributes whose keys are made up by a
-# template, such as those of headers, are left out.
+# Definitions of the imported spans; see metrics.yaml. Template attributes, such as those for headers,
+# are omitted.
 file_format: definition/2
 spans:
   - type: http.server
