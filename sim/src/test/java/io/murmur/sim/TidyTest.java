@@ -1,5 +1,8 @@
 package io.murmur.sim;
 
+import java.util.TreeMap;
+import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,6 +27,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -38,6 +42,15 @@ class TidyTest {
     private static final int FILE_LINES_MAX = 500;
 
     private static final int METHOD_LINES_MAX = 60;
+
+    private static final int PACKAGE_FILES_MAX = 40;
+
+    /** In 10,000 words. */
+    private static final int VAGUE_VERBS_MAX = 10;
+
+    private static final Pattern VAGUE_VERB = Pattern.compile("(?i)\\b(tells?|told|telling|says?|said|saying)\\b");
+    private static final Pattern WORD = Pattern.compile("\\p{L}+");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(/\\*|\\*).*| // .*");
 
     private static final Set<String> TOP_LEVEL = Set.of(
             "pom.xml",
@@ -86,6 +99,33 @@ class TidyTest {
             }
         }
         assertNone(found);
+    }
+
+    @Test
+    void everyMainPackageIsSmallEnoughToScan() {
+        Map<String, Long> sizes = sources.stream()
+                .map(TidyTest::name)
+                .filter(name -> name.contains("src/main/java"))
+                .collect(Collectors.groupingBy(name -> name.substring(0, name.lastIndexOf('/')), TreeMap::new, Collectors.counting()));
+        sizes.values().removeIf(size -> size <= PACKAGE_FILES_MAX);
+        assertEquals(Map.of(), sizes, "packages with more than " + PACKAGE_FILES_MAX + " files");
+    }
+
+    @Test
+    void commentsAndPagesUseTheTermsOfTheField() throws IOException {
+        StringBuilder comments = new StringBuilder();
+        for (Path source : sources) {
+            COMMENT.matcher(Files.readString(source)).results().forEach(found -> comments.append(found.group()).append(' '));
+        }
+        StringBuilder manual = new StringBuilder();
+        for (Path page : pages()) {
+            manual.append(Files.readString(page));
+        }
+        for (StringBuilder text : List.of(comments, manual)) {
+            long vague = VAGUE_VERB.matcher(text).results().count();
+            long words = WORD.matcher(text).results().count();
+            assertTrue(vague * 10_000 < VAGUE_VERBS_MAX * words, vague + " vague verbs in " + words + " words; write publish, report, send or specify");
+        }
     }
 
     @Test

@@ -1,5 +1,10 @@
 package io.murmur.sidecar.manual;
 
+import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
+import java.nio.file.Files;
+import java.util.List;
+import io.murmur.protocol.manual.Page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that a newcomer copies from the first pages work as they are written. */
 class FirstStepsIT {
+    private static final Pattern SCRIPT = Pattern.compile("(?s)Save this as `([^`]+)`:\\s+```sh\\n(.*?)```");
+
     @TempDir
     Path folder = Path.of("");
 
@@ -47,5 +54,22 @@ class FirstStepsIT {
                 .contains("ada"));
         assertTrue(String.valueOf(printed.get("./murmur leader --api http://127.0.0.1:7957"))
                 .contains(" leads"));
+    }
+
+    @Test
+    @Timeout(600)
+    void recipes() throws Exception {
+        String page = "docs/guides/recipes.md";
+        for (MatchResult script : SCRIPT.matcher(Files.readString(Page.root().resolve(page))).results().toList()) {
+            Files.writeString(folder.resolve(script.group(1)), script.group(2));
+        }
+        // all recipes use the agent that the page starts first
+        List<Listing.Command> commands = Listing.of(page).stream().flatMap(part -> part.commands().stream()).toList();
+        try (Newcomer newcomer = new Newcomer(folder)) {
+            Map<String, String> printed = newcomer.follow(new Listing(page, commands));
+            assertEquals("on\n", printed.get("./murmur get flags/dark-mode"));
+            assertTrue(String.valueOf(printed.get("./murmur service find worker")).contains(":9000"));
+            assertEquals("42\n", printed.get("./murmur ledger get jobs/next"));
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.manual;
 
+import io.murmur.sidecar.health.Trouble;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -79,6 +81,25 @@ class LinksTest {
             dead.addAll(deadLinks(page));
         }
         assertEquals(List.of(), dead);
+    }
+
+    @Test
+    void theIndexLinksEveryPage() throws IOException {
+        Path docs = Page.root().resolve("docs");
+        String index = Files.readString(docs.resolve("README.md"));
+        List<Path> missing = pages().stream()
+                .map(docs::relativize)
+                .filter(page -> page.getNameCount() == 2 && !page.startsWith("..") && !index.contains("(" + page + ")"))
+                .toList();
+        assertEquals(List.of(), missing);
+    }
+
+    @Test
+    void troubleshootingCoversEveryTrouble() throws IOException {
+        String page = Files.readString(Page.root().resolve("docs/operate/troubleshooting.md"));
+        for (Trouble trouble : Trouble.values()) {
+            assertTrue(page.contains("| `" + trouble.name().toLowerCase(Locale.ROOT) + "` |"), trouble::name);
+        }
     }
 
     @Test

@@ -32,7 +32,8 @@ record Listing(String title, List<Command> commands) {
         List<Listing> parts = new ArrayList<>();
         Listing part = new Listing("", new ArrayList<>());
         boolean elsewhere = false;
-        for (String line : Files.readAllLines(Page.root().resolve(page))) {
+        String text = Files.readString(Page.root().resolve(page)).replaceAll("(?ms)^```.*?^```", "");
+        for (String line : text.lines().toList()) {
             if (line.startsWith("#")) {
                 part = new Listing(line.replaceFirst("#+ ", ""), new ArrayList<>());
                 parts.add(part);
