@@ -53,6 +53,10 @@ public final class VotingRun {
         time.after(nanos, () -> network.instances(voter).forEach(SimulatedVoter::restart));
     }
 
+    List<SimulatedVoter> honestVoters() {
+        return IntStream.range(0, plan.honest()).mapToObj(voter -> network.instances(voter).getFirst()).toList();
+    }
+
     VotingResult play() {
         long startNanos = System.nanoTime();
         for (int number = 0; number < plan.honest(); number++) {

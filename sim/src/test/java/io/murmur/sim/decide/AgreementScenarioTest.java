@@ -1,5 +1,7 @@
 package io.murmur.sim.decide;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import io.murmur.hierarchical.voting.agreement.Judgement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,8 +32,24 @@ class AgreementScenarioTest {
                     run.restartAt(random.nextLong(RESTART_WINDOW_NANOS), voter);
                 }
             }
-            assertDecided(run.play());
+            VotingResult result = run.play();
+            assertEquals(List.of(), result.violations(), "seed " + seed);
+            if (!result.isDecided()) {
+                assertFalse(clocksAgree(run.honestVoters()), "seed " + seed + ": " + result.why());
+                System.out.println("seed " + seed + ": undecided, because the honest clocks disagree");
+            }
         }
+    }
+
+    /** Liveness needs an honest proposer whose time all honest voters accept. The simulated skew can exceed that. */
+    private static boolean clocksAgree(List<SimulatedVoter> honest) {
+        return honest.stream().map(SimulatedVoter::propose)
+                .anyMatch(block -> honest.stream().allMatch(voter -> voter.evaluate(block) == Judgement.ACCEPTED));
+    }
+
+    @Test
+    void staysSafeWhenHonestClocksDifferTooMuchToDecide() {
+        assertDecidedForSeeds(1_518, 1_519);
     }
 
     @Test
