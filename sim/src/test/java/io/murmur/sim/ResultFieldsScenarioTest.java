@@ -65,8 +65,8 @@ class ResultFieldsScenarioTest {
     }
 
     private static Set<String> documented() throws IOException {
-        String page = Files.readString(Page.root().resolve("docs/guides/simulator.md"));
-        String section = page.substring(page.indexOf("\n## The result"), page.indexOf("\n## Data for a paper"));
+        String page = Files.readString(Page.root().resolve("docs/reference/scenarios.md"));
+        String section = page.substring(page.indexOf("\n## JSON result"), page.indexOf("\n## JSON of forecasts"));
         return section.lines()
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(line -> CODE.matcher(line.split("\\|", -1)[1]).results())

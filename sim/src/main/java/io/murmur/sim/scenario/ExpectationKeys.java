@@ -14,34 +14,34 @@ final class ExpectationKeys {
     static final KeyGroup<Expectations> EXPECTATIONS = KeyGroup.of(
             "expectations",
             Expectations.class,
-            "What must hold, beside the invariants. Rounds count from the last fault unless it says otherwise; 0 checks nothing.",
+            "Checks in addition to the invariants. Unless stated otherwise, rounds count from the last fault; 0 disables a check.",
             "",
             Key.flag(
-                    "heldByAllLive", true, "at the end all live agents hold everything written that any of them holds"),
+                    "heldByAllLive", true, "at the end, every write that any live agent has is on all live agents"),
             Key.integer(
                     "convergedWithinRounds",
                     0,
-                    "all live agents hold an update, so many rounds after it or after the last fault"),
-            Key.integer("heldWithinRounds", 0, "the same from each write on, whatever goes wrong meanwhile"),
-            Key.flag("noLiveDeclaredDead", false, "no agent that never crashed is ever believed dead"),
-            Key.integer("deadKnownWithinRounds", 0, "no live agent believes a crashed one alive"),
-            Key.integer("allKnownWithinRounds", 0, "all live agents believe all live agents alive"),
-            Key.integer("keysGoneWithinRounds", 0, "deleted keys are forgotten"),
-            Key.integer("keysStayGoneForRounds", 0, "deleted keys do not return for so many rounds after that"),
-            Key.integer("groupsWithinRounds", 0, "every group of a tree is within its bounds and has one leader"),
-            Key.integer("oneTreeWithinRounds", 0, "the same, and all agents are of one tree"),
-            Key.share("nearbyMates", "the share of a group's members that are of one region, at least"),
-            Key.flag("noWriteLost", false, "every refused write was told to its writer, and taken later"),
+                    "each update reaches all live agents, counted from the write or the last fault"),
+            Key.integer("heldWithinRounds", 0, "each update reaches all live agents, counted from the write regardless of faults"),
+            Key.flag("noLiveDeclaredDead", false, "no agent is declared dead unless it has crashed"),
+            Key.integer("deadKnownWithinRounds", 0, "no live agent considers a crashed one alive"),
+            Key.integer("allKnownWithinRounds", 0, "all live agents consider each other alive"),
+            Key.integer("keysGoneWithinRounds", 0, "deleted keys and their tombstones are collected"),
+            Key.integer("keysStayGoneForRounds", 0, "deleted keys do not reappear for this many further rounds"),
+            Key.integer("groupsWithinRounds", 0, "every group of a tree is within its size bounds and has one leader"),
+            Key.integer("oneTreeWithinRounds", 0, "as `groupsWithinRounds`, and all agents form one tree"),
+            Key.share("nearbyMates", "the minimum mean fraction of an agent's group that is in its region"),
+            Key.flag("noWriteLost", false, "every rejected write is reported to its writer, and accepted on retry"),
             Key.integer(
                     "recoveredWithinRounds",
                     0,
-                    "after each fault, all live agents hold everything written before it ended, and know who lives"),
-            Key.flag("writesSurvive", false, "at the end live agents hold every write that an agent accepted"),
+                    "after each fault, all live agents have all earlier writes and know which members are alive"),
+            Key.flag("writesSurvive", false, "at the end, live agents have every accepted write"),
             Key.word(
                     "patterns",
                     Expectations.ANY,
                     PATTERNS,
-                    "the only pattern that the first agent sees in the swarm, or `none`; `any` checks nothing"));
+                    "the only pattern that the first agent may detect, or `none`; `any` disables the check"));
 
     private ExpectationKeys() {}
 }

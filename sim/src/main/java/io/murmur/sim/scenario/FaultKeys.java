@@ -7,24 +7,24 @@ import java.util.stream.Stream;
 /** The keys under {@code faults}, with one group for each kind of fault. */
 final class FaultKeys {
     private static final Key<Integer> AT =
-            Key.integer("at", 0, "before which round it happens").alwaysWritten();
+            Key.integer("at", 0, "the round before which the fault happens").alwaysWritten();
     private static final Key<Integer> FROM =
-            Key.integer("from", 0, "the first round with it").alwaysWritten();
+            Key.integer("from", 0, "the first round with the fault").alwaysWritten();
     private static final Key<Integer> TO = Key.dependent(
             "to",
             "`from` + 1",
             0,
             ScenarioKeys.ROUNDS_MAX,
-            "the first round without it",
+            "the first round without the fault",
             fault -> to(fault, fault.get(FROM)));
     private static final Key<Integer> EVERY = Key.integer(
                     "every",
                     0,
                     0,
                     ScenarioKeys.ROUNDS_MAX,
-                    "it happens again, so many rounds after it began; 0 for never")
+                    "the rounds between the starts of repetitions; 0 for no repetition")
             .notStored();
-    private static final Key<Integer> TIMES = Key.integer("times", 1, 1, 10_000, "how often it happens, with `every`")
+    private static final Key<Integer> TIMES = Key.integer("times", 1, 1, 10_000, "the number of occurrences; requires `every`")
             .notStored();
 
     /** The keys that schedule a fault. They are documented once for all kinds. */
@@ -32,7 +32,7 @@ final class FaultKeys {
 
     static final Key<List<String>> REGION = Key.of(
                     "region",
-                    KeyHelp.ofChoice("", "a name", "the region, or a list of them, if it strikes only there"),
+                    KeyHelp.ofChoice("", "a name", "limits the fault to a region, or to a list of regions"),
                     fault -> fault.some(
                             "region",
                             fault.parent().get(NetworkKeys.KEY).regions().names()))
@@ -40,33 +40,33 @@ final class FaultKeys {
             .encodedBy((_, names) -> names.size() == 1 ? names.getFirst() : names)
             .omitting(List.of());
 
-    private static final Key<Integer> COUNT = Key.integer("count", 0, "how many agents");
-    private static final Key<Double> SHARE = Key.share("share", "of the running agents, if `count` is 0")
+    private static final Key<Integer> COUNT = Key.integer("count", 0, "the number of agents");
+    private static final Key<Double> SHARE = Key.share("share", "the fraction of the running agents, if `count` is 0")
             .readBy(fault -> fault.has("count") ? fault.share("share") : regionalShare(fault));
 
     static final List<KeyGroup<?>> KINDS = List.of(
             kind(
                     "crash",
                     Fault.Crash.class,
-                    "agents stop without a farewell",
+                    "agents stop without leaving",
                     "at: 10, count: 5",
                     AT.notStored(),
                     FROM.readBy(FaultKeys::crashFrom),
                     TO.readBy(fault -> to(fault, crashFrom(fault))),
                     SHARE,
-                    Key.integer("count", 0, "how many crash, in all rounds together"),
+                    Key.integer("count", 0, "the total number of agents that crash"),
                     Key.constant(
                             "of",
                             Fault.Victims.AGENTS,
-                            "`agents`: any; `leaders` of groups; `zone`: one zone of a tree as a whole"),
+                            "`agents`: any agents; `leaders`: group leaders; `zone`: one entire zone of a tree"),
                     REGION),
             kind(
                     "restart",
                     Fault.Restart.class,
-                    "all agents that crashed or left start again",
+                    "all agents that crashed or left restart",
                     "at: 30, kept: true",
                     AT,
-                    Key.flag("kept", false, "whether agents still hold what they held when they ended")),
+                    Key.flag("kept", false, "whether agents retain the state that they had when they stopped")),
             kind(
                     "partition",
                     Fault.Partition.class,
@@ -74,10 +74,10 @@ final class FaultKeys {
                     "from: 10, to: 60, share: 0.4",
                     FROM,
                     TO,
-                    share("of the agents that are on one side"),
-                    Key.flag("oneWay", false, "whether that side is not heard, but hears the other one"),
+                    share("the fraction of the agents on one side"),
+                    Key.flag("oneWay", false, "whether only the datagrams from that side are dropped"),
                     REGION),
-            kind("cut", Fault.CutOff.class, "a zone of a tree is cut off", "from: 10, to: 60", FROM, TO),
+            kind("cut", Fault.CutOff.class, "a zone of a tree is partitioned from all others", "from: 10, to: 60", FROM, TO),
             kind(
                     "loss",
                     Fault.Loss.class,
@@ -85,7 +85,7 @@ final class FaultKeys {
                     "from: 10, to: 60, share: 0.3",
                     FROM,
                     TO,
-                    share("of all datagrams, in place of `network.loss`"),
+                    share("the fraction of datagrams lost, replacing `network.loss`"),
                     REGION),
             kind(
                     "join",
@@ -94,9 +94,9 @@ final class FaultKeys {
                     "from: 10, to: 15, perRound: 2",
                     FROM,
                     TO,
-                    Key.integer("perRound", 1, "how many join before a round"),
-                    Key.share("share", "of the running agents, if that is more"),
-                    Key.flag("first", false, "whether all join through the first agents, as if told the same seeds")),
+                    Key.integer("perRound", 1, "the number of agents that join before each round"),
+                    Key.share("share", "the fraction of the running agents that join before each round, if that is more"),
+                    Key.flag("first", false, "whether all join through the initial agents, as if they had the same seed list")),
             kind(
                     "leave",
                     Fault.Leave.class,
@@ -104,20 +104,20 @@ final class FaultKeys {
                     "at: 10, share: 0.1",
                     AT,
                     SHARE,
-                    Key.integer("count", 0, "how many leave"),
+                    Key.integer("count", 0, "the number of agents that leave"),
                     Key.flag(
                             "inTurn",
                             false,
-                            "whether those leave that come next by their numbers, and not random ones"),
+                            "whether agents leave in index order instead of at random"),
                     REGION),
             kind(
                     "hostile",
                     Fault.Hostile.class,
-                    "a stranger sends random and mutated datagrams",
+                    "a non-member sends random and mutated datagrams",
                     "from: 10, to: 60, perRound: 5",
                     FROM,
                     TO,
-                    Key.integer("perRound", 1, "datagrams a round")),
+                    Key.integer("perRound", 1, "datagrams per round")),
             kind(
                     "clock",
                     Fault.Clock.class,
@@ -125,13 +125,13 @@ final class FaultKeys {
                     "from: 10, to: 60, share: 0.3, seconds: 3600",
                     FROM,
                     TO,
-                    share("of the running agents"),
-                    Key.integer("seconds", 60, "how far a clock is set forward or back at most, in s"),
+                    share("the fraction of the running agents"),
+                    Key.integer("seconds", 60, "the maximum offset of a clock in either direction, in s"),
                     REGION),
             kind(
                     "sleep",
                     Fault.Sleep.class,
-                    "machines sleep, and wake",
+                    "machines are suspended and resumed",
                     "from: 10, to: 60, count: 3",
                     FROM,
                     TO,
@@ -148,12 +148,12 @@ final class FaultKeys {
                     SHARE,
                     COUNT,
                     Key.integer(
-                            "oneRoundIn", 3, 2, ScenarioKeys.ROUNDS_MAX, "slow agents work in one round of so many"),
+                            "oneRoundIn", 3, 2, ScenarioKeys.ROUNDS_MAX, "slow agents run in one of every N rounds"),
                     REGION),
             kind(
                     "disk",
                     Fault.FullDisk.class,
-                    "disks are full, so that agents keep nothing new for a restart",
+                    "disks are full, so a restart recovers only what was saved earlier",
                     "from: 10, to: 60, count: 3",
                     FROM,
                     TO,
@@ -163,7 +163,7 @@ final class FaultKeys {
             kind(
                     "lie",
                     Fault.Lie.class,
-                    "members lie: who is alive, what they hold, what others wrote, who leads",
+                    "Byzantine members falsify liveness, their state, other agents' entries and leadership",
                     "from: 10, to: 60, share: 0.1",
                     FROM,
                     TO,
@@ -175,7 +175,7 @@ final class FaultKeys {
     static final Key<List<Fault>> KEY = Key.of(
                     "faults",
                     KeyHelp.ofNested(
-                            "", "What goes wrong: a list of faults. Each has a time and a kind.", "", TIMING, KINDS),
+                            "", "The faults to inject. Each has a kind and a time.", "", TIMING, KINDS),
                     root -> byListItem(root).stream().flatMap(List::stream).toList())
             .encodedBy((_, faults) -> faults.stream()
                     .map(fault -> KeyGroup.writeVariant(KINDS, fault))

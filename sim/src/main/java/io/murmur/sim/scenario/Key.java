@@ -162,6 +162,6 @@ record Key<T>(String name, String component, KeyHelp help, Function<Section, T> 
         if (max < DOCUMENTED_MAX) {
             return String.format(Locale.ROOT, "%d to %,d", min, max);
         }
-        return min < 0 ? "any whole number" : min + " or more";
+        return min < 0 ? "any integer" : min + " or more";
     }
 }

@@ -33,7 +33,7 @@ record KeyHelp(
     /** Documents a key whose value is a mapping, or a list of mappings. */
     static KeyHelp ofNested(
             String defaultValue, String meaning, String example, List<Key<?>> keys, List<KeyGroup<?>> kinds) {
-        return new KeyHelp(defaultValue, "keys of its own", false, meaning, example, keys, kinds);
+        return new KeyHelp(defaultValue, "nested keys", false, meaning, example, keys, kinds);
     }
 
     /** Returns whether the default can be written in a file as it is. */

@@ -18,30 +18,30 @@ final class NetworkKeys {
             KeyGroup.of(
                     "constant",
                     Latency.Constant.class,
-                    "all datagrams take the same time",
+                    "all datagrams have the same latency",
                     "{kind: constant, millis: 5}",
-                    millis("millis", "nanos", 1, "the time of all datagrams, in ms")),
+                    millis("millis", "nanos", 1, "the latency, in ms")),
             KeyGroup.of(
                     "uniform",
                     Latency.Uniform.class,
-                    "all times between two bounds are equally likely",
+                    "all latencies between two bounds are equally likely",
                     "{kind: uniform, leastMillis: 1, mostMillis: 10}",
-                    millis("leastMillis", "leastNanos", 1, "the shortest time, in ms"),
-                    millis("mostMillis", "mostNanos", 10, "the longest time, in ms")),
+                    millis("leastMillis", "leastNanos", 1, "the minimum latency, in ms"),
+                    millis("mostMillis", "mostNanos", 10, "the maximum latency, in ms")),
             KeyGroup.of(
                     "log-normal",
                     Latency.LogNormal.class,
-                    "most are near the median and a few take much longer, as in real networks",
+                    "a long-tailed distribution, as in real networks",
                     "{kind: log-normal, medianMillis: 1, p99Millis: 10}",
-                    millis("medianMillis", "medianNanos", 1, "the time that half of them stay below, in ms"),
-                    millis("p99Millis", "p99Nanos", 10, "the time that 99 % of them stay below, in ms")));
+                    millis("medianMillis", "medianNanos", 1, "the median latency, in ms"),
+                    millis("p99Millis", "p99Nanos", 10, "the 99th percentile latency, in ms")));
     private static final Key<String> LATENCY_KIND =
-            Key.word(KeyGroup.KIND, "log-normal", KeyGroup.names(LATENCY_KINDS), "how times are spread");
+            Key.word(KeyGroup.KIND, "log-normal", KeyGroup.names(LATENCY_KINDS), "the distribution");
 
     static final Key<Latency> LATENCY = latency(
                     KeyHelp.ofNested(
-                            "0.5 ms, seldom above 2 ms",
-                            "how long a datagram takes, with `timing: network`",
+                            "median 0.5 ms, p99 2 ms",
+                            "the one-way latency, with `timing: network`",
                             "{kind: log-normal, medianMillis: 0.5, p99Millis: 2}",
                             List.of(LATENCY_KIND),
                             LATENCY_KINDS),
@@ -49,18 +49,18 @@ final class NetworkKeys {
             .omitting(Network.LAN.latency());
 
     private static final Key<Integer> COUNT = Key.integer(
-                    "count", 1, 1, ScenarioKeys.AGENTS_MAX, "how many regions there are")
+                    "count", 1, 1, ScenarioKeys.AGENTS_MAX, "the number of regions")
             .omittedIf(Regions.class, regions -> !isNumbered(regions));
     private static final Key<List<String>> NAMES = Key.of(
                     "names",
                     KeyHelp.of(
-                            "region-0, region-1, ...", "a list", "the names of the regions, in place of `count`", ""),
+                            "region-0, region-1, ...", "a list", "the names of the regions, as an alternative to `count`", ""),
                     NetworkKeys::regionNames)
             .omittedIf(Regions.class, NetworkKeys::isNumbered);
     private static final Key<Latency> BETWEEN_REGIONS = latency(
                     KeyHelp.ofNested(
                             "as within a region",
-                            "how long a datagram takes from one region to another, written as `network.latency`",
+                            "the latency between regions, in the format of `network.latency`",
                             "",
                             List.of(),
                             List.of()),
@@ -69,21 +69,21 @@ final class NetworkKeys {
 
     private static final Key<List<String>> WAY_PAIR = Key.of(
             "between",
-            KeyHelp.of("", "a list", "two regions: both ways", ""),
+            KeyHelp.of("", "a list", "two regions, for both directions", ""),
             way -> way.words("between", way.parent().get(NAMES)));
-    private static final Key<String> WAY_FROM = region("from", "a region: only the way from there");
-    private static final Key<String> WAY_TO = region("to", "a region: only the way to there");
+    private static final Key<String> WAY_FROM = region("from", "the sending region, for one direction");
+    private static final Key<String> WAY_TO = region("to", "the receiving region, for one direction");
     private static final Key<Double> WAY_LOSS =
-            Key.share("loss", "the share of datagrams lost there, beside `network.loss`");
+            Key.share("loss", "the fraction of datagrams lost on this link, in addition to `network.loss`");
     private static final Key<Latency> WAY_LATENCY = latency(
-            KeyHelp.ofNested("as between all regions", "how long a datagram takes there", "", List.of(), List.of()),
+            KeyHelp.ofNested("as between all regions", "the latency of this link", "", List.of(), List.of()),
             way -> way.parent().get(BETWEEN_REGIONS));
 
     static final Key<Ways> WAYS = Key.of(
                     "ways",
                     KeyHelp.ofNested(
                             "all alike",
-                            "a list of the ways between two regions that differ from the others",
+                            "a list of links between two regions that have their own loss or latency",
                             "",
                             List.of(WAY_PAIR, WAY_FROM, WAY_TO, WAY_LOSS, WAY_LATENCY),
                             List.of()),
@@ -100,7 +100,7 @@ final class NetworkKeys {
     private static final KeyGroup<Regions> REGION_KEYS = KeyGroup.of(
             "regions",
             Regions.class,
-            "where the agents are",
+            "the placement of agents in regions",
             "{names: [europe, america], block: 10, latency: {kind: constant, millis: 40}, ways: [{from: europe, to: america, loss: 0.02}]}",
             COUNT,
             NAMES,
@@ -109,8 +109,8 @@ final class NetworkKeys {
                     1,
                     1,
                     ScenarioKeys.AGENTS_MAX,
-                    "agents in a row that are in one region before the next one begins"),
-            Key.flag("labelled", false, "whether agents tell their region, as a zone"),
+                    "the number of consecutive agents assigned to each region in turn"),
+            Key.flag("labelled", false, "whether agents declare their region as their zone"),
             BETWEEN_REGIONS,
             WAYS);
 
@@ -120,11 +120,11 @@ final class NetworkKeys {
     static final KeyGroup<Network> NETWORK = KeyGroup.of(
             "network",
             Network.class,
-            "What the network does all the time.",
+            "Network conditions throughout the run.",
             "",
-            Key.share("loss", "the share of datagrams lost"),
-            Key.share("duplication", "the share that arrives twice"),
-            Key.share("reordering", "the share that is held up and overtaken"),
+            Key.share("loss", "the fraction of datagrams lost"),
+            Key.share("duplication", "the fraction of datagrams delivered twice"),
+            Key.share("reordering", "the fraction of datagrams delayed and delivered out of order"),
             LATENCY,
             REGIONS);
 

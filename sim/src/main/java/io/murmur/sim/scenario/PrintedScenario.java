@@ -19,8 +19,8 @@ public final class PrintedScenario {
         PrintedScenario printed = new PrintedScenario();
         printed.comment(
                 "# ",
-                "Every key of a scenario for `murmur sim --scenario FILE`, with its default. Leave out what you do not"
-                        + " need. To use a line like #this, take the # away. Rounds last 200 ms and count from 0.");
+                "Every key of a scenario for `murmur sim --scenario FILE`, with its default. Omit what you do not"
+                        + " need. To use a line like #this, remove the #. Rounds last 200 ms and count from 0.");
         printed.keys("", ScenarioKeys.SWARM);
         printed.group(ScenarioKeys.SETTINGS);
         printed.group(ScenarioKeys.WORKLOAD);

@@ -17,22 +17,22 @@ final class ScenarioKeys {
                     "summary",
                     KeyHelp.of(
                             "",
-                            "any words",
-                            "what to expect, in words; printed with the result",
-                            "What happens, and what should come of it."),
+                            "text",
+                            "a description of the expected outcome, printed with the result",
+                            "What happens, and what to expect."),
                     section -> section.text("summary"))
             .omitting("");
-    static final Key<Integer> AGENTS = Key.integer("agents", 100, 1, AGENTS_MAX, "agents that run from the start")
+    static final Key<Integer> AGENTS = Key.integer("agents", 100, 1, AGENTS_MAX, "the initial number of agents")
             .alwaysWritten();
     static final Key<Integer> PLACES = Key.dependent(
                     "places",
                     "as needed",
                     1,
                     AGENTS_MAX,
-                    "the most agents that there may be, with those that join later; needed where a share of them joins",
+                    "the maximum number of agents, including those that join; required if a `join` has a `share`",
                     ScenarioKeys::places)
             .omittedIf(Scenario.class, scenario -> scenario.places() == scenario.agents());
-    static final Key<Integer> ROUNDS = Key.integer("roundsMax", 100, 1, ROUNDS_MAX, "the run ends there at the latest")
+    static final Key<Integer> ROUNDS = Key.integer("roundsMax", 100, 1, ROUNDS_MAX, "the maximum length of the run, in rounds")
             .alwaysWritten();
 
     /** The top-level keys with scalar values. */
@@ -41,49 +41,49 @@ final class ScenarioKeys {
             AGENTS,
             PLACES,
             Key.constant(
-                    "bootstrap", Bootstrap.KNOWN, "`known`: all know all; `seeds`: all start at once and know a few"),
+                    "bootstrap", Bootstrap.KNOWN, "`known`: every agent knows all others; `seeds`: all start at once and know a few seeds"),
             Key.constant("topology", Topology.FLAT, "`flat`, or `hierarchical`: a tree of groups"),
-            Key.integer("fanout", 3, 0, FANOUT_MAX, "contacts a round; 0 lets agents tune it"),
+            Key.integer("fanout", 3, 0, FANOUT_MAX, "peers contacted per round; 0 lets agents tune it"),
             Key.constant(
-                    "timing", TimingKind.LOCKSTEP, "`lockstep`: rounds of 200 ms; `network`: latencies and timers"),
-            Key.longInteger("seed", 1, Long.MIN_VALUE, Long.MAX_VALUE, "of all luck"),
+                    "timing", TimingKind.LOCKSTEP, "`lockstep`: synchronous rounds of 200 ms; `network`: latencies and independent timers"),
+            Key.longInteger("seed", 1, Long.MIN_VALUE, Long.MAX_VALUE, "the random seed"),
             ROUNDS);
 
     static final KeyGroup<Tuning> SETTINGS = KeyGroup.of(
             "settings",
             Tuning.class,
-            "Settings of all agents that differ from those for a local network.",
+            "Overrides of the agents' default settings.",
             "",
             Key.longInteger(
                     "tombstoneMillis",
                     0,
                     0,
                     Integer.MAX_VALUE,
-                    "how long a deleted key is remembered, in ms; 0 for the agent's default"),
+                    "how long tombstones are retained, in ms; 0 for the agent's default"),
             Key.integer(
                     "newsMax",
                     0,
-                    "writes that may wait to be passed on before an agent refuses more; 0 for the agent's default"),
+                    "the maximum number of unsent writes before an agent rejects more; 0 for the agent's default"),
             Key.integer(
                     "payloadsMax",
                     0,
-                    "datagrams with entries that an agent of a tree may send in a round; 0 for the agent's default"),
+                    "in a tree, the send limit per round for datagrams with entries; 0 for the agent's default"),
             Key.integer(
                     "datagramsMax",
                     0,
-                    "datagrams of any kind that an agent of a tree may send in a round; 0 for the agent's default"),
+                    "in a tree, the send limit per round for all datagrams; 0 for the agent's default"),
             Key.integer(
-                    "groupMax", 0, 0, Ids.MAX, "members that a group of a tree may have; 0 for the agent's default"));
+                    "groupMax", 0, 0, Ids.MAX, "the maximum size of a group; 0 for the agent's default"));
 
     private static final Key<Integer> WRITES_FROM =
-            Key.integer("from", 0, "the first round before which applications write");
-    private static final Key<Double> ENDING = Key.share("ending", "the share of written values that end by themselves");
+            Key.integer("from", 0, "the first round that is preceded by writes");
+    private static final Key<Double> ENDING = Key.share("ending", "the fraction of values that expire");
     private static final Key<Integer> TTL = Key.integer(
             "ttlMillis",
             Workload.TTL_MILLIS,
             (int) Lifetime.MILLIS_MIN,
             Integer.MAX_VALUE,
-            "how long these stay, in ms");
+            "the TTL of expiring values, in ms");
 
     static final KeyGroup<Workload> WORKLOAD = KeyGroup.of(
             "workload",
@@ -96,19 +96,19 @@ final class ScenarioKeys {
                             "as `from`",
                             0,
                             ROUNDS_MAX,
-                            "the last round before which they write",
+                            "the last round that is preceded by writes",
                             ScenarioKeys::writesTo)
                     .omittedIf(Workload.class, workload -> workload.to() == workload.from()),
             Key.integer("perRound", 1, "writes before each of these rounds"),
-            Key.integer("valueBytes", Workload.VALUE_BYTES, 0, VALUE_BYTES_MAX, "bytes of a value"),
-            Key.integer("keys", 0, "different keys, written again and again; 0 for a new one each time"),
-            Key.share("deletes", "the share of writes that delete a key written before"),
+            Key.integer("valueBytes", Workload.VALUE_BYTES, 0, VALUE_BYTES_MAX, "the size of a value, in bytes"),
+            Key.integer("keys", 0, "the number of distinct keys, which are overwritten; 0 for a new key on each write"),
+            Key.share("deletes", "the fraction of writes that delete an earlier key"),
             ENDING,
             TTL.readBy(ScenarioKeys::ttlMillis).omittedIf(Workload.class, workload -> workload.ending() == 0),
             Key.constant(
                     "opinions",
                     Opinions.NONE,
-                    "what each agent says beside that about once in 10 s, under a name of its own, to make a pattern of the swarm"));
+                    "what each agent also writes to its own key about every 10 s, to produce a pattern"));
 
     private static final List<Key<?>> SECTIONS = List.of(
             Key.nested(SETTINGS, "").storedIn("tuning"),

@@ -119,7 +119,7 @@ public final class DemoCommand implements Callable<Integer> {
         victim.kill();
         long id = victim.self().id();
         String elapsed = awaitAll(start, observer -> observer.death(id));
-        print("   Like the others, eve       declares dan dead within " + elapsed + ".");
+        print("   The other four declare it dead within " + elapsed + ".");
     }
 
     private void prove() throws ExecutionException {

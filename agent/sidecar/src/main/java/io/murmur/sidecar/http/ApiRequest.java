@@ -92,7 +92,7 @@ public final class ApiRequest {
                         ? TokenAuthenticator.unauthorised(header(HttpHeaderNames.AUTHORIZATION))
                         : Problem.of(
                                 ProblemKind.ROLE,
-                                "it needs the role " + needed.label() + ", and " + caller.name() + " has "
+                                "the request requires the role " + needed.label() + ", and " + caller.name() + " has "
                                         + caller.role().label()));
     }
 

@@ -86,7 +86,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Rejects a plaintext request if the API has a certificate. */
     private void requireTls(ChannelHandlerContext context) throws ApiException {
         if (server.access().certificate() != null && context.pipeline().get(SslHandler.class) == null) {
-            throw new ApiException(Problem.of(ProblemKind.PLAIN, "ask by https://"));
+            throw new ApiException(Problem.of(ProblemKind.PLAIN, "use an https:// URL"));
         }
     }
 

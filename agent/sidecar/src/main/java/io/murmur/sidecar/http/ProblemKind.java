@@ -8,10 +8,10 @@ import java.util.Set;
 public enum ProblemKind {
     BAD_REQUEST(
             400,
-            "The request makes no sense",
+            "Invalid request",
             "The request is not valid HTTP, lacks a single `Host` header, or has an unknown or invalid parameter."),
     KEY_SIZE(400, "Invalid key length", "The key is empty, or longer than `limits.key`."),
-    PLAIN(400, "This API speaks HTTPS", "`api.certificate` is set, and the request did not use TLS."),
+    PLAIN(400, "This API requires HTTPS", "`api.certificate` is set, and the request did not use TLS."),
     TOKEN(401, "A token is required", "The request has no token, or one that is not in `api.tokens`."),
     ROLE(
             403,
@@ -20,14 +20,14 @@ public enum ProblemKind {
     HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
     KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
     RESERVED(403, "The name is reserved", "A name with `writers` must not start with `murmur/`."),
-    NOT_A_VOTER(403, "The agent is no voter", "This agent is not in the voter set of the epoch."),
+    NOT_A_VOTER(403, "The agent is not a voter", "This agent is not in the voter set of the epoch."),
     FORGED(403, "The authority did not sign this", "The signature was not made by `security.authority`."),
     REACH(403, "Health check not allowed", "The service's check would run a program or contact another machine."),
     ORIGIN(
             403,
             "Browser request not allowed",
             "The request comes from a page of another site, or a page tries to write without a token."),
-    NOT_FOUND(404, "There is nothing here", "The path, entry or member does not exist."),
+    NOT_FOUND(404, "Not found", "The path, entry or member does not exist."),
     FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
     NO_AUTHORITY(404, "Voting is not configured", "`security.authority` is not set."),
     NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
@@ -38,7 +38,7 @@ public enum ProblemKind {
     NO_VOTERS(409, "There are no voters yet", "This agent has not received the first voter set."),
     FOUNDED(409, "A different voter set exists", "The epoch does not follow the agent's current epoch."),
     CLOSED(409, "The question has a result", "It accepts no more votes and cannot be cancelled."),
-    ANSWERED(409, "The agent has answered", "An agent votes once on each question."),
+    ANSWERED(409, "The agent has already voted", "An agent votes once on each question."),
     CONFIGURATION(
             409,
             "Invalid configuration",
@@ -91,7 +91,7 @@ public enum ProblemKind {
     NO_QUORUM(
             503,
             "The ledger is unavailable",
-            "No leader accepted the request before its deadline. Nothing was changed."),
+            "No leader accepted the request before its deadline, a restore is in progress, or a restore cannot start because an agent is down or runs an older release. Nothing was changed."),
     OUTCOME_UNKNOWN(504, "The outcome is unknown", "The ledger may have applied the write, or may still apply it."),
     COPIES(504, "Fewer copies than requested", "The write stays in effect and keeps spreading."),
     VERSION(505, "HTTP version not supported", "The request is not HTTP/1.0 or HTTP/1.1."),

@@ -55,7 +55,7 @@ final class SocketFile {
     private void requireStale() throws IOException {
         if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                 .isOther()) {
-            throw new IOException(file + " is there already, and is no socket");
+            throw new IOException(file + " exists and is not a socket");
         }
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.configureBlocking(false); // a listener with a full backlog is alive too
@@ -63,7 +63,7 @@ final class SocketFile {
         } catch (ConnectException e) {
             return; // stale
         }
-        throw new IOException("another program listens at " + file + " already");
+        throw new IOException("another program is listening on " + file);
     }
 
     /** Sets the permissions and moves the socket into place. */

@@ -52,7 +52,7 @@ final class DecisionLines {
             case DecisionEvent.Contradicted(Evidence.Lie lie, long voter) ->
                 LOG.log(
                         Level.WARNING,
-                        "voter {0} signed {1}, so it loses its vote for a week: its key was copied, or it lies",
+                        "voter {0} signed {1}, so it loses its vote for a week: its key was copied, or it is Byzantine",
                         names.apply(voter),
                         switch (lie) {
                             case ANSWERS -> "two answers to one question";

@@ -118,7 +118,7 @@ public final class IsolationWatch implements Observer {
         String tried = seeds.isEmpty()
                 ? "peers saved by the previous run"
                 : "agent.join: " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
-        return "no answer from any seed (" + tried
+        return "no response from any seed (" + tried
                 + "), retrying: check that the name resolves, and that an agent runs there, is reachable over UDP"
                 + " and has the same security.keys and swarm.id";
     }

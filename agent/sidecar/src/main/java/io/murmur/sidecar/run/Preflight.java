@@ -94,7 +94,7 @@ public final class Preflight {
             Path directory = Path.of(file).toAbsolutePath().getParent();
             rejectIf(
                     !file.isEmpty() && (directory == null || !Files.isWritable(directory)),
-                    key + ": there is no folder " + directory + " that this user may write to");
+                    key + ": not a writable directory: " + directory);
         });
     }
 

@@ -76,7 +76,7 @@ class AccessIT {
             assertTrue(watched(api).contains("put news = now"));
             assertTrue(expect(0, api, "health").startsWith("ready"));
             assertEquals("", expect(1, api, "get", "nothing"));
-            assertTrue(startError("enabled: false, socket: '" + file + "'").contains("another program listens"));
+            assertTrue(startError("enabled: false, socket: '" + file + "'").contains("another program is listening"));
             assertEquals("hello you\n", expect(0, api, "get", "greeting"), "the failed start left the socket intact");
         }
         assertFalse(Files.exists(file));
@@ -107,11 +107,11 @@ class AccessIT {
             expect(0, "unix:" + file, "members");
         }
         Files.writeString(file, "a letter");
-        assertTrue(startError("enabled: false, socket: '" + file + "'").contains("is no socket"));
+        assertTrue(startError("enabled: false, socket: '" + file + "'").contains("is not a socket"));
         assertEquals("a letter", Files.readString(file));
         String nowhere = directory.resolve("none/api.sock").toString();
         assertTrue(
-                startError("enabled: false, socket: '" + nowhere + "'").startsWith("api.socket: there is no folder"));
+                startError("enabled: false, socket: '" + nowhere + "'").startsWith("api.socket: not a writable directory"));
     }
 
     @Test
@@ -131,7 +131,7 @@ class AccessIT {
             expect(0, api, "put", "greeting", "hello", "--token-file", ada.toString());
             assertEquals("hello\n", expect(0, api, "get", "greeting", "--token-file", eve.toString()));
             expect(1, api, "delete", "greeting", "--token-file", eve.toString());
-            assertTrue(err.contains("it needs the role write, and eve has read"), err);
+            assertTrue(err.contains("the request requires the role write, and eve has read"), err);
             expect(
                     2,
                     api,
@@ -169,7 +169,7 @@ class AccessIT {
             expect(3, api, "members", "--ca", other.certificate().toString());
             expect(2, api, "members", "--ca", own.key().toString());
             expect(1, api.replace("https", "http"), "members");
-            assertTrue(err.contains("This API speaks HTTPS: ask by https://"), err);
+            assertTrue(err.contains("This API requires HTTPS: use an https:// URL"), err);
         }
     }
 

@@ -83,7 +83,7 @@ class TokensIT {
         assertEquals(404, code(admin, "DELETE", "/v1/members/0"), "there is no such member");
         Problem problem = assertProblem(403, send(reader, "PUT", "/v1/entries/a"));
         assertEquals("urn:murmur:problem:role", problem.type());
-        assertEquals("it needs the role write, and rita has read", problem.detail());
+        assertEquals("the request requires the role write, and rita has read", problem.detail());
         HttpResponse<String> forbidden = send(reader, "DELETE", "/v1/entries/a");
         assertProblem(403, forbidden);
         assertEquals(

@@ -96,7 +96,7 @@ class DecisionLinesTest {
         log(view("roll out v3"), new DecisionEvent.Contradicted(Evidence.Lie.ANSWERS, OwnerKey.idOf(BEN)));
         assertEquals(
                 List.of("WARNING voter ben signed two answers to one question, so it loses its vote for a week:"
-                        + " its key was copied, or it lies"),
+                        + " its key was copied, or it is Byzantine"),
                 lines.seen());
     }
 

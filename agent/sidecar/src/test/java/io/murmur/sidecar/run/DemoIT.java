@@ -13,7 +13,7 @@ class DemoIT {
     void theDemoDetectsADeathAndVerifiesAProof() {
         StringWriter out = new StringWriter();
         assertEquals(0, Murmur.run(new PrintWriter(out, true), new PrintWriter(out, true), "demo"));
-        assertTrue(out.toString().contains("eve       declares dan dead"), out.toString());
+        assertTrue(out.toString().contains("The other four declare it dead"), out.toString());
         assertTrue(out.toString().contains("signed by its owner"), out.toString());
     }
 }

@@ -151,7 +151,7 @@ class VotingIT {
             assertEquals(before, swarm.result(decided));
             Ran failed = swarm.command(0, "vote", open, "reject");
             assertEquals(1, failed.code());
-            assertTrue(failed.err().startsWith("murmur: The agent has answered: "), failed.err());
+            assertTrue(failed.err().startsWith("murmur: The agent has already voted: "), failed.err());
             vote(swarm, QUORUM - 1, QUORUM, open);
             assertEquals(1, swarm.result(open).choice());
         }
@@ -173,7 +173,7 @@ class VotingIT {
             assertRejected(
                     swarm,
                     0,
-                    "The request makes no sense",
+                    "Invalid request",
                     "revoke",
                     swarm.passport(1).toString());
             String id = HexFormat.of().toHexDigits(swarm.node(1).self().id());
@@ -221,19 +221,19 @@ class VotingIT {
             assertRejected(
                     swarm,
                     0,
-                    "The request makes no sense",
+                    "Invalid request",
                     "found",
                     swarm.authorityFile().toString());
             String output = swarm.succeedAt(0, "found", founding.toString());
             assertTrue(output.contains("nothing is decided if one voter fails"), output);
-            assertRejected(swarm, 0, "The request makes no sense", "propose", "anything", "--until=yesterday");
-            assertRejected(swarm, 0, "The request makes no sense", "propose", "anything", "--choice=one", "--until=1m");
-            assertRejected(swarm, 0, "The request makes no sense: text", "propose", "caf\uFFFD", "--until=1m");
+            assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--until=yesterday");
+            assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--choice=one", "--until=1m");
+            assertRejected(swarm, 0, "Invalid request: text", "propose", "caf\uFFFD", "--until=1m");
             String id = swarm.ask(3, "roll out v2");
-            assertRejected(swarm, 3, "The agent is no voter", "vote", id, "accept");
+            assertRejected(swarm, 3, "The agent is not a voter", "vote", id, "accept");
             assertRejected(
-                    swarm, 0, "The request makes no sense: the choices are: accept, reject", "vote", id, "maybe");
-            assertRejected(swarm, 0, "There is nothing here", "vote", "ffffffffffffffffff", "accept");
+                    swarm, 0, "Invalid request: the choices are: accept, reject", "vote", id, "maybe");
+            assertRejected(swarm, 0, "Not found", "vote", "ffffffffffffffffff", "accept");
             assertRejected(swarm, 0, "The key belongs to another agent", "cancel", id);
             swarm.succeedAt(3, "cancel", id);
             assertEquals(QuestionOutcome.CANCELLED, swarm.result(id).outcome());

@@ -36,7 +36,7 @@ public final class TreeCommand extends ApiCommand {
             }
             depth++;
         }
-        out.println(tree.cutOff() ? "cut off: no contact with the top-level leader" : "in touch with the top");
+        out.println(tree.cutOff() ? "cut off: no contact with the top-level leader" : "connected to the top-level leader");
     }
 
     private static String heading(GroupDocument group) {

@@ -36,7 +36,7 @@ class DoctorIT {
             Sidecar eve = theirs.start("agent: {name: eve, join: ['" + TestSwarm.address(ada) + "']}");
             String joining = doctor(eve).expect(1);
             assertTrue(joining.contains("joining: eve has not found its swarm yet"), joining);
-            Eventually.until(() -> doctor(eve).out().contains("seeds: no answer from any seed"));
+            Eventually.until(() -> doctor(eve).out().contains("seeds: no response from any seed"));
 
             String mismatch = doctor(ada).expect(1);
             assertTrue(mismatch.contains("its first key is not among this agent's security.keys"), mismatch);
