@@ -60,7 +60,7 @@ public record CheckSpec(
     }
 
     /** Returns the effective timeout: {@code within}, capped at the interval so that checks never overlap. */
-    public ConfigDuration limit() {
+    public ConfigDuration timeout() {
         return within.nanos() <= every.nanos() ? within : every;
     }
 

@@ -3,7 +3,7 @@ package io.murmur.config;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Zone;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
@@ -137,7 +137,7 @@ public record Config(
             implements Section {
         public Agent {
             Check.that(
-                    Zone.isOne(zone),
+                    Zone.isValid(zone),
                     "zone must be slash-separated labels of up to " + Zone.LABEL_BYTES_MAX + " bytes");
             rejectLinkLocal("bind", bind);
             join.forEach(address -> rejectLinkLocal("join", address));
@@ -338,7 +338,7 @@ public record Config(
         }
 
         /** Returns {@code socketMode} as a set of permissions. */
-        public Set<PosixFilePermission> socketUsers() {
+        public Set<PosixFilePermission> socketPermissions() {
             int bits = Integer.parseInt(socketMode, 8);
             PosixFilePermission[] all = PosixFilePermission.values();
             return IntStream.range(0, all.length)
@@ -474,10 +474,10 @@ public record Config(
     }
 
     /** Returns the send limit for the configured topology. */
-    private Allowance allowance() {
+    private SendBudget allowance() {
         long intervalNanos = gossip.interval().nanos();
         return swarm.topology == Topology.FLAT
-                ? new Allowance(transport.datagramsMax(), intervalNanos)
+                ? new SendBudget(transport.datagramsMax(), intervalNanos)
                 : hierarchy().spread().allowance(intervalNanos);
     }
 

@@ -11,10 +11,10 @@ import java.util.List;
  * The difference between a running agent's configuration and a reloaded one.
  *
  * @param config the running configuration, with the new values of all {@link Live} settings
- * @param taken the paths of the live settings that changed
+ * @param applied the paths of the live settings that changed
  * @param restart the paths of the changed settings that require a restart
  */
-public record ConfigChange(Config config, List<String> taken, List<String> restart) {
+public record ConfigChange(Config config, List<String> applied, List<String> restart) {
     /** Compares two configurations. */
     public static ConfigChange of(Config running, Config wanted) {
         List<String> applied = new ArrayList<>();

@@ -114,7 +114,7 @@ public final class ConfigReader {
     }
 
     /** Returns the variables that have our prefix but match no setting, each with a hint. */
-    public static Map<String, String> unused(Map<String, String> environment) {
+    public static Map<String, String> unknownVariables(Map<String, String> environment) {
         List<String> variables = settings().stream().map(ConfigReader::variable).toList();
         Map<String, String> unused = new TreeMap<>();
         environment.forEach((name, value) -> {

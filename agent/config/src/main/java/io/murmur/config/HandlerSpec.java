@@ -10,15 +10,15 @@ import java.util.List;
  * @param run the program and its arguments, which are not passed through a shell
  * @param within the command's timeout
  */
-public record HandlerSpec(Occasion on, String name, List<String> run, ConfigDuration within) {
+public record HandlerSpec(HandlerTrigger on, String name, List<String> run, ConfigDuration within) {
     private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1h");
 
     /** The defaults of a handler. Not a valid handler, since it has no command. */
-    static final HandlerSpec NONE = new HandlerSpec(Occasion.EVENT, "", List.of(), ConfigDuration.parse("30s"));
+    static final HandlerSpec NONE = new HandlerSpec(HandlerTrigger.EVENT, "", List.of(), ConfigDuration.parse("30s"));
 
     public HandlerSpec {
         Check.that(on.named() || name.isEmpty(), "name applies only to on: event and on: query");
-        Check.that(on != Occasion.QUERY || !name.isEmpty(), "on: query needs the name of the query");
+        Check.that(on != HandlerTrigger.QUERY || !name.isEmpty(), "on: query needs the name of the query");
         Check.that(
                 within.nanos() >= 1_000_000 && within.nanos() <= WITHIN_MAX.nanos(),
                 "within must be 1ms to " + WITHIN_MAX);

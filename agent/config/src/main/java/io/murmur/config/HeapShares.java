@@ -51,7 +51,7 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     }
 
     /** Returns whether the heap is too small for the configured limits. */
-    public boolean isShort(Config config) {
+    public boolean isTooSmallFor(Config config) {
         return entries.memoryBytesMax() < config.limits().state().bytes()
                 || contentBytes < config.limits().contents().bytes();
     }

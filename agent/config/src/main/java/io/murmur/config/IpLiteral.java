@@ -7,7 +7,7 @@ public final class IpLiteral {
     private IpLiteral() {}
 
     /** Returns whether the text is an IP address without brackets. */
-    public static boolean isOne(String text) {
+    public static boolean isAddress(String text) {
         try {
             return InetAddress.ofLiteral(text) != null && text.indexOf('%') < 0 && text.matches(".*[:.].*");
         } catch (IllegalArgumentException e) {

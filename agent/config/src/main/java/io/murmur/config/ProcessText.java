@@ -17,7 +17,7 @@ public final class ProcessText {
     private ProcessText() {}
 
     /** Returns an error message for the first argument or {@code MURMUR_} variable that failed to decode. */
-    public static Optional<String> undecoded(String[] arguments, Map<String, String> environment) {
+    public static Optional<String> decodingError(String[] arguments, Map<String, String> environment) {
         for (int i = 0; i < arguments.length; i++) {
             if (isDamaged(arguments[i], "/proc/self/cmdline")) {
                 return Optional.of(message("argument " + (i + 1)));

@@ -22,7 +22,7 @@ public record ServiceConfig(
         Check.that(register.size() <= SERVICES_MAX, "register can have at most " + SERVICES_MAX + " services");
         Set<String> labels = new HashSet<>();
         for (ServiceSpec service : register) {
-            service.requireWhole();
+            service.requireComplete();
             Check.that(
                     labels.add(service.label()),
                     "register has the service " + service.label() + " twice: give each its own id");

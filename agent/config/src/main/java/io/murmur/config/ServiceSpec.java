@@ -30,7 +30,7 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
                 id.isEmpty() || LABEL.matcher(id).matches(),
                 "id must be 1 to 63 lower-case letters, digits and dashes: \"" + id + "\"");
         Check.that(port >= 0 && port <= PORT_MAX, "port must be 1 to " + PORT_MAX);
-        Check.that(address.isEmpty() || IpLiteral.isOne(address), "address must be an IP address: \"" + address + "\"");
+        Check.that(address.isEmpty() || IpLiteral.isAddress(address), "address must be an IP address: \"" + address + "\"");
         Check.that(tags.toString().length() <= TAG_BYTES_MAX, "tags can have at most " + TAG_BYTES_MAX + " characters");
     }
 
@@ -49,18 +49,18 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
                 parsed.name.isEmpty() || parsed.name.equals(name),
                 "the name in the body differs from the name in the path");
         ServiceSpec named = new ServiceSpec(name, parsed.id, parsed.address, parsed.port, parsed.tags, parsed.check);
-        named.requireWhole();
+        named.requireComplete();
         return named;
     }
 
     /** Throws {@link IllegalArgumentException} if the name or the port is missing. */
-    public void requireWhole() {
+    public void requireComplete() {
         Check.that(!name.isEmpty(), "a service needs a name");
         Check.that(port > 0, "the service " + name + " needs a port");
     }
 
     /** Returns the id, which defaults to the name. */
-    public String ownId() {
+    public String effectiveId() {
         return id.isEmpty() ? name : id;
     }
 

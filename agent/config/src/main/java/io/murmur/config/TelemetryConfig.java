@@ -88,7 +88,7 @@ public record TelemetryConfig(
     }
 
     /** Returns whether any exporter is configured. */
-    public boolean told() {
+    public boolean enabled() {
         return !endpoint.isEmpty() || !prometheus.isEmpty() || !configuration.isEmpty();
     }
 

@@ -88,7 +88,7 @@ public record TreeConfig(
                         orphan.nanos(),
                         near.nanos(),
                         forget.nanos(),
-                        formation.tellings(),
+                        formation.ordersMax(),
                         formation.relays()),
                 priority,
                 interval.nanos());

@@ -20,13 +20,13 @@ class ConfigChangeTest {
                 log: {level: error, format: json}
                 gossip: {fanout: 3}
                 """));
-        assertEquals(List.of("agent.join", "log.level"), change.taken());
+        assertEquals(List.of("agent.join", "log.level"), change.applied());
         assertEquals(List.of("agent.name", "gossip.fanout", "log.format"), change.restart());
         assertEquals(read("""
                 agent: {name: ada, join: ["127.0.0.1:1"]}
                 log: {level: error}
                 """), change.config());
         assertEquals(
-                List.of(), ConfigChange.of(change.config(), change.config()).taken());
+                List.of(), ConfigChange.of(change.config(), change.config()).applied());
     }
 }

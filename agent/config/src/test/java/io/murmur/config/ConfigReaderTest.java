@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +39,10 @@ class ConfigReaderTest {
 
     @Test
     void aTreeUsesItsOwnSendLimit() throws ConfigException {
-        Allowance flat = read("transport:\n  datagramsMax: 900\n").settings().allowance();
+        SendBudget flat = read("transport:\n  datagramsMax: 900\n").settings().allowance();
         assertEquals(900, flat.datagramsMax());
         assertEquals(900, flat.payloadsMax());
-        Allowance tree = read("swarm:\n  topology: hierarchical\ntree:\n  payloadsMax: 10\n  datagramsMax: 16\n")
+        SendBudget tree = read("swarm:\n  topology: hierarchical\ntree:\n  payloadsMax: 10\n  datagramsMax: 16\n")
                 .settings()
                 .allowance();
         assertEquals(16, tree.datagramsMax());
@@ -182,7 +182,7 @@ class ConfigReaderTest {
 
     @Test
     void detectsAnUnknownVariable() {
-        Map<String, String> unused = ConfigReader.unused(Map.of("MURMUR_GOSIP_FANOUT", "3", "HOME", "/"));
+        Map<String, String> unused = ConfigReader.unknownVariables(Map.of("MURMUR_GOSIP_FANOUT", "3", "HOME", "/"));
         assertEquals(Map.of("MURMUR_GOSIP_FANOUT", "unknown, did you mean \"MURMUR_GOSSIP_FANOUT\"?"), unused);
     }
 
@@ -196,9 +196,9 @@ class ConfigReaderTest {
                 "MURMUR_PORT_7946_UDP", "udp://10.96.0.7:7946",
                 "MURMUR_PORT_7946_UDP_ADDR", "10.96.0.7",
                 "MURMUR_API_PORT", "tcp://10.96.0.8:80");
-        assertEquals(Map.of(), ConfigReader.unused(pod));
+        assertEquals(Map.of(), ConfigReader.unknownVariables(pod));
         Map<String, String> mistake = Map.of("MURMUR_API_PORT", "7947");
-        assertEquals(mistake.keySet(), ConfigReader.unused(mistake).keySet());
+        assertEquals(mistake.keySet(), ConfigReader.unknownVariables(mistake).keySet());
     }
 
     @Test
@@ -236,13 +236,13 @@ class ConfigReaderTest {
 
     @Test
     void valuesSubstitutedIntoTheTemplateAreReadBack() throws ConfigException {
-        String text = Documented.with(
+        String text = ConfigTemplate.with(
                 Map.of("agent.name", "it's", "agent.join", "a:1,b:2", "swarm.topology", "hierarchical"));
         Config config = read(text);
         assertEquals("it's", config.agent().name());
         assertEquals(2, config.agent().join().size());
         assertTrue(config.hierarchical());
-        assertEquals(ConfigReader.template(), Documented.with(Map.of()));
+        assertEquals(ConfigReader.template(), ConfigTemplate.with(Map.of()));
     }
 
     @Test

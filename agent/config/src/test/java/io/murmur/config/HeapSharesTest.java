@@ -25,14 +25,14 @@ class HeapSharesTest {
     @Test
     void theDefaultLimitsFitAHeapOfOneGibibyte() {
         HeapShares shares = HeapShares.of(Config.DEFAULT, 1_024 * MEBI);
-        assertFalse(shares.isShort(Config.DEFAULT));
+        assertFalse(shares.isTooSmallFor(Config.DEFAULT));
         assertEquals(64 * MEBI, shares.contentBytes());
     }
 
     @Test
     void aSmallHeapReportsItsCapacity() {
         HeapShares shares = HeapShares.of(Config.DEFAULT, 64 * MEBI);
-        assertTrue(shares.isShort(Config.DEFAULT));
+        assertTrue(shares.isTooSmallFor(Config.DEFAULT));
         assertTrue(shares.toString().startsWith("a heap of 64 MiB fits 12 MiB of entries and 6 MiB"), shares::toString);
     }
 }

@@ -83,7 +83,7 @@ class FidelityCampaignTest {
             ForecastPlan fullPlan,
             Function<ForecastResult, List<Double>> time)
             throws IOException, InterruptedException {
-        ForecastPlan plan = fullPlan.fitting(AGENTS);
+        ForecastPlan plan = fullPlan.cappedFor(AGENTS);
         Latency latency = new Latency.LogNormal(slowdown * MEDIAN_NANOS, 4L * slowdown * MEDIAN_NANOS);
         ForecastResult real;
         double late;

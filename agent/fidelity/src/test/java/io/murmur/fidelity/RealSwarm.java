@@ -163,7 +163,7 @@ final class RealSwarm implements AutoCloseable {
                 .findFirst()
                 .orElseThrow();
         events.await(event ->
-                event instanceof TreeEvent.Elected(int level, long _, ElectionEvent.LeaseBegan _) && level == 0);
+                event instanceof TreeEvent.Elected(int level, long _, ElectionEvent.LeaseAcquired _) && level == 0);
         long start = System.nanoTime();
         leader.kill();
         expect(() -> events.count() > 0);

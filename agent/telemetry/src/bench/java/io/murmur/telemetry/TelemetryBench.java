@@ -57,14 +57,14 @@ public class TelemetryBench {
     @Setup
     public void mix() {
         List<Event> frequent = List.of(
-                new Event.ExchangeEnded(8, 9, Event.Agreement.SAME, 1_500_000),
-                new Event.DigestAnswered(9, 9, Event.Agreement.SAME),
-                new Event.ExchangeEnded(8, 9, Event.Agreement.DIFFERENT, 1_500_000),
-                new Event.DigestAnswered(9, 9, Event.Agreement.DIFFERENT),
-                new Event.RoundBegan(3, 2),
-                new Event.EntryIgnored(EventSamples.entry(3, 4), 9, Event.Ignorance.DUPLICATE),
+                new Event.ExchangeCompleted(8, 9, Event.Agreement.SAME, 1_500_000),
+                new Event.DigestHandled(9, 9, Event.Agreement.SAME),
+                new Event.ExchangeCompleted(8, 9, Event.Agreement.DIFFERENT, 1_500_000),
+                new Event.DigestHandled(9, 9, Event.Agreement.DIFFERENT),
+                new Event.RoundStarted(3, 2),
+                new Event.EntryIgnored(EventSamples.entry(3, 4), 9, Event.IgnoreReason.DUPLICATE),
                 new Event.EntryApplied(EventSamples.entry(3, 5), 9, 4, 1_000_000),
-                new Event.ProbeEnded(9, Event.ProbeOutcome.DIRECT, 1_000_000));
+                new Event.ProbeCompleted(9, Event.ProbeOutcome.DIRECT, 1_000_000));
         for (int i = 0; i <= MASK; i++) {
             events[i] = frequent.get(i % frequent.size());
         }

@@ -66,7 +66,7 @@ public final class LedgerSignals {
     }
 
     /** Registers the ledger's gauges. Closing the result unregisters them. */
-    public LedgerGauges follow(Supplier<LedgerGauges.Reading> now) {
+    public LedgerGauges registerGauges(Supplier<LedgerGauges.Reading> now) {
         return new LedgerGauges(meter, now);
     }
 

@@ -105,7 +105,7 @@ public final class RequestSignals {
      * @param query the query string as received, or null; recorded only on the span
      * @param route the matching path template, or null if no route matches
      */
-    public Request begin(String method, String path, @Nullable String query, @Nullable String route, Headers headers) {
+    public Request start(String method, String path, @Nullable String query, @Nullable String route, Headers headers) {
         Context extracted = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
         SpanContext application = Span.fromContext(extracted).getSpanContext();
         Attributes attributes = attributes(known(method), route);

@@ -231,7 +231,7 @@ public final class Telemetry implements AutoCloseable {
     /** Sets the source of the question and voter gauges. */
     public void observeDecisions(Supplier<DecisionView> source) {
         shared.decisions().setSource(source);
-        shared.gauges().hasVoters(() -> source.get().founding() != null);
+        shared.gauges().hasVoters(() -> source.get().currentEpoch() != null);
     }
 
     /**

@@ -10,7 +10,7 @@ import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Evidence;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.host.Event;
@@ -57,19 +57,19 @@ final class DecisionSamples {
 
     static List<Event> events() {
         List<Event> events = new ArrayList<>(List.of(
-                new DecisionEvent.EpochBegan(0, VOTERS, true, false),
+                new DecisionEvent.EpochStarted(0, VOTERS, true, false),
                 new DecisionEvent.Asked(QUESTION, EventSamples.PEER),
                 new DecisionEvent.Voted(QUESTION, 1),
                 new DecisionEvent.Agreed(3, 0, 1_000_000),
                 new DecisionEvent.RoundFailed(3, 0),
-                new DecisionEvent.Contradicted(Evidence.Lie.VOTES, EventSamples.PEER)));
+                new DecisionEvent.Equivocated(Evidence.Kind.VOTES, EventSamples.PEER)));
         for (QuestionOutcome outcome : QuestionOutcome.values()) {
             int choice = outcome == QuestionOutcome.DECIDED ? 1 : 0;
             QuestionResult result = new QuestionResult(QUESTION, outcome, choice, Bytes.NONE);
             events.add(new DecisionEvent.Decided(result, 3, 1));
         }
         for (DecisionEvent.Reason reason : DecisionEvent.Reason.values()) {
-            events.add(new DecisionEvent.Refused(EventSamples.PEER, reason));
+            events.add(new DecisionEvent.Rejected(EventSamples.PEER, reason));
         }
         return events;
     }
@@ -80,8 +80,8 @@ final class DecisionSamples {
                 .mapToObj(voter -> new Nominee(Bytes.of(new byte[] {(byte) voter}), 1, "principal " + voter))
                 .toList();
         Epoch epoch = Epoch.named(null, 0, Hash.ZERO, WeightRule.BALANCED, nominees, new Hasher());
-        NavigableMap<Integer, BegunEpoch> epochs =
-                new TreeMap<>(Map.of(0, new BegunEpoch(new SignedEpoch(epoch, Bytes.NONE), null)));
+        NavigableMap<Integer, StartedEpoch> epochs =
+                new TreeMap<>(Map.of(0, new StartedEpoch(new SignedEpoch(epoch, Bytes.NONE), null)));
         return new DecisionView(epochs, 2, List.of(open), Map.of(), Map.of(), Map.of());
     }
 

@@ -91,11 +91,11 @@ class DecisionTelemetryTest {
                 MurmurMetrics.AGENT_VOTER.name());
         try (Telemetry telemetry = telemetry()) {
             telemetry.observeDecisions(() -> DecisionView.NONE);
-            telemetry.record(AGENT, NOW, new Event.RoundBegan(3, 2));
+            telemetry.record(AGENT, NOW, new Event.RoundStarted(3, 2));
             assertEquals(Set.of(), exported(ofDecisions));
 
             telemetry.observeDecisions(DecisionSamples::view);
-            telemetry.record(AGENT, NOW, new DecisionEvent.EpochBegan(0, DecisionSamples.VOTERS, true, false));
+            telemetry.record(AGENT, NOW, new DecisionEvent.EpochStarted(0, DecisionSamples.VOTERS, true, false));
             assertEquals(ofDecisions, exported(ofDecisions));
             assertEquals(0, value(MurmurMetrics.DECISION_CONTRADICTIONS));
         }

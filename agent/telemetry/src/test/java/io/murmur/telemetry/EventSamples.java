@@ -2,7 +2,7 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
@@ -37,9 +37,9 @@ public final class EventSamples {
         Entry entry = entry(PEER, 77);
         List<Event> events = new ArrayList<>(List.of(
                 new Event.Throttled(),
-                new Event.RoundBegan(3, 2),
-                new Event.ExchangesUnanswered(2),
-                new Event.RepairBegan(PEER),
+                new Event.RoundStarted(3, 2),
+                new Event.ExchangesTimedOut(2),
+                new Event.RepairStarted(PEER),
                 new Event.EntryWritten(entry),
                 new Event.EntryApplied(entry, PEER, 4, 12_000_000),
                 new Event.TombstonesCollected(5, 70),
@@ -47,18 +47,18 @@ public final class EventSamples {
                 new Event.ContentMissing(CONTENT),
                 new Event.MemberForgotten(PEER, "cup"),
                 new Event.Refuted(2),
-                new Event.TwinNoticed(ADDRESS, true),
-                new Event.TwinGone(),
+                new Event.DuplicateDetected(ADDRESS, true),
+                new Event.DuplicateGone(),
                 new Event.AwarenessChanged(1),
                 new Event.MemberChanged(member(Status.ALIVE), null)));
         each(events, Lifecycle.values(), Event.LifecycleChanged::new);
-        each(events, Malformed.values(), reason -> new Event.DatagramRefused(ADDRESS, reason));
-        each(events, Event.Agreement.values(), end -> new Event.ExchangeEnded(8, PEER, end, 1_500_000));
-        each(events, Event.Agreement.values(), end -> new Event.DigestAnswered(9, PEER, end));
-        each(events, Event.Ignorance.values(), reason -> new Event.EntryIgnored(entry, PEER, reason));
-        each(events, Refusal.values(), Event.WriteRefused::new);
+        each(events, Malformed.values(), reason -> new Event.DatagramRejected(ADDRESS, reason));
+        each(events, Event.Agreement.values(), end -> new Event.ExchangeCompleted(8, PEER, end, 1_500_000));
+        each(events, Event.Agreement.values(), end -> new Event.DigestHandled(9, PEER, end));
+        each(events, Event.IgnoreReason.values(), reason -> new Event.EntryIgnored(entry, PEER, reason));
+        each(events, WriteRejection.values(), Event.WriteRejected::new);
         each(events, Event.ClockChange.values(), change -> new Event.ClockChanged(change, 1));
-        each(events, Event.ProbeOutcome.values(), end -> new Event.ProbeEnded(PEER, end, 3_000_000));
+        each(events, Event.ProbeOutcome.values(), end -> new Event.ProbeCompleted(PEER, end, 3_000_000));
         each(events, Status.values(), status -> new Event.MemberChanged(member(status), status));
         return events;
     }
@@ -81,6 +81,6 @@ public final class EventSamples {
 
     /** Returns the events of expiring keys, which have no spans. */
     static List<Event> endings() {
-        return List.of(new Event.EntryEnded(entry(PEER, 1)), new Event.EntryReturned(entry(PEER, 1)));
+        return List.of(new Event.EntryExpired(entry(PEER, 1)), new Event.EntryRevived(entry(PEER, 1)));
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes;
@@ -75,8 +75,8 @@ class FollowingTest {
     void aRejectedWriteIsAFailedSpanInTheApplicationsTrace() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
             assertNotNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
-            telemetry.record(AGENT, NOW, new Event.WriteRefused(Refusal.BUSY));
-            telemetry.record(AGENT, NOW, new Event.WriteRefused(Refusal.BUSY));
+            telemetry.record(AGENT, NOW, new Event.WriteRejected(WriteRejection.BUSY));
+            telemetry.record(AGENT, NOW, new Event.WriteRejected(WriteRejection.BUSY));
 
             SpanData rejected = live.spans().getFirst();
             assertEquals(1, live.spans().size(), "the second was in no trace");
@@ -127,7 +127,7 @@ class FollowingTest {
         CreationContext context = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         try (Telemetry telemetry = telemetry(SpanPolicy.all(), ALL)) {
             Entry entry = EventSamples.entry(2, 1);
-            telemetry.record(AGENT, NOW, new Event.EntryIgnored(entry, 2, Event.Ignorance.DUPLICATE, context));
+            telemetry.record(AGENT, NOW, new Event.EntryIgnored(entry, 2, Event.IgnoreReason.DUPLICATE, context));
             assertTrue(live.spans().isEmpty());
         }
     }

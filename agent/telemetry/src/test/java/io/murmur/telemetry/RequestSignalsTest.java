@@ -67,7 +67,7 @@ class RequestSignalsTest {
     @Test
     void aSampledRequestJoinsItsTraceAndItsWriteIsFollowed() {
         Request request = signals(SpanPolicy.off(), new FollowSettings(1, 10, 3))
-                .begin("PUT", "/v1/entries/a%20b", null, "/v1/entries/{key}", SAMPLED);
+                .start("PUT", "/v1/entries/a%20b", null, "/v1/entries/{key}", SAMPLED);
         CreationContext creation = Objects.requireNonNull(request.creation(NOW));
         request.end(200, false);
 
@@ -86,7 +86,7 @@ class RequestSignalsTest {
     @Test
     void anUntracedRequestIsSampledByThePolicyAndItsWriteHasNoContext() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
-                .begin("GET", "/v1/health", null, "/v1/health", NONE);
+                .start("GET", "/v1/health", null, "/v1/health", NONE);
         assertNull(request.creation(NOW));
         request.end(200, false);
         assertEquals(1, spans.getFinishedSpanItems().size());
@@ -95,7 +95,7 @@ class RequestSignalsTest {
     @Test
     void anUnsampledTraceGetsNoSpanRegardlessOfThePolicy() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
-                .begin("PUT", "/v1/entries/a", null, "/v1/entries/{key}", UNSAMPLED);
+                .start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", UNSAMPLED);
         assertNull(request.creation(NOW));
         request.end(200, false);
         assertTrue(spans.getFinishedSpanItems().isEmpty());
@@ -105,7 +105,7 @@ class RequestSignalsTest {
     void ignoresARepeatedTraceparentAndJoinsTracestateLines() {
         RequestSignals signals = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3));
         String parent = "00-" + TRACE + "-00f067aa0ba902b7-01";
-        Request twice = signals.begin(
+        Request twice = signals.start(
                 "PUT",
                 "/v1/entries/a",
                 null,
@@ -113,7 +113,7 @@ class RequestSignalsTest {
                 name -> name.equals("traceparent") ? List.of(parent, parent) : List.of());
         assertNull(twice.creation(NOW));
         twice.end(200, false);
-        signals.begin(
+        signals.start(
                         "GET",
                         "/v1/entries",
                         "prefix=a;b",
@@ -136,7 +136,7 @@ class RequestSignalsTest {
         RequestSignals signals = signals(SpanPolicy.off(), new FollowSettings(1, 2, 3));
         int followed = 0;
         for (int i = 0; i < 20; i++) {
-            Request request = signals.begin("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
+            Request request = signals.start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
             followed += request.creation(NOW) == null ? 0 : 1;
             request.end(200, false);
         }
@@ -147,7 +147,7 @@ class RequestSignalsTest {
     @Test
     void aTraceOutsideTheFollowShareGetsNoSpan() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(0, 10, 3))
-                .begin("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
+                .start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
         assertNull(request.creation(NOW));
         request.end(200, false);
         assertTrue(spans.getFinishedSpanItems().isEmpty());
@@ -156,7 +156,7 @@ class RequestSignalsTest {
     @Test
     void anUnknownMethodIsKeptAsTheOriginalMethodAttribute() {
         signals(SpanPolicy.all(), FollowSettings.NONE)
-                .begin("BREW", "/tea", null, null, NONE)
+                .start("BREW", "/tea", null, null, NONE)
                 .end(404, false);
         SpanData span = spans.getFinishedSpanItems().getFirst();
         assertEquals("HTTP", span.getName());
@@ -168,9 +168,9 @@ class RequestSignalsTest {
     void measuresRequestsByRouteAndNotByPath() {
         RequestSignals signals = signals(SpanPolicy.off(), FollowSettings.NONE);
         for (int i = 0; i < 50; i++) {
-            signals.begin("GET", "/v1/entries/key-" + i, null, "/v1/entries/{key}", NONE)
+            signals.start("GET", "/v1/entries/key-" + i, null, "/v1/entries/{key}", NONE)
                     .end(404, false);
-            signals.begin("BREW" + i, "/tea/" + i, null, null, NONE).end(404, false);
+            signals.start("BREW" + i, "/tea/" + i, null, null, NONE).end(404, false);
         }
         List<HistogramPointData> points = points();
         assertEquals(2, points.size());
@@ -186,8 +186,8 @@ class RequestSignalsTest {
     @Test
     void aServerFailureIsAnErrorButAClientErrorIsNot() {
         RequestSignals signals = signals(SpanPolicy.all(), FollowSettings.NONE);
-        signals.begin("GET", "/v1/entries", null, "/v1/entries", NONE).end(503, true);
-        signals.begin("GET", "/v1/nothing", null, null, NONE).end(404, false);
+        signals.start("GET", "/v1/entries", null, "/v1/entries", NONE).end(503, true);
+        signals.start("GET", "/v1/nothing", null, null, NONE).end(404, false);
 
         SpanData failed = spans.getFinishedSpanItems().getFirst();
         assertEquals(StatusData.error(), failed.getStatus());
@@ -198,7 +198,7 @@ class RequestSignalsTest {
     @Test
     void aNotReadyResponseIsNotAnError() {
         RequestSignals signals = signals(SpanPolicy.all(), FollowSettings.NONE);
-        signals.begin("GET", "/v1/health/ready", null, "/v1/health/ready", NONE).end(503, false);
+        signals.start("GET", "/v1/health/ready", null, "/v1/health/ready", NONE).end(503, false);
 
         SpanData probe = spans.getFinishedSpanItems().getFirst();
         assertEquals(StatusData.unset(), probe.getStatus());
@@ -210,7 +210,7 @@ class RequestSignalsTest {
     @Test
     void aRequestsExemplarPointsToItsSpan() {
         signals(SpanPolicy.all(), FollowSettings.NONE)
-                .begin("GET", "/v1/health", null, "/v1/health", NONE)
+                .start("GET", "/v1/health", null, "/v1/health", NONE)
                 .end(200, false);
         var exemplar = points().getFirst().getExemplars().getFirst();
         assertNotNull(exemplar);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionRefusal;
+import io.murmur.hierarchical.election.ElectionRejection;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
 import io.murmur.protocol.host.Event;
@@ -115,7 +115,7 @@ class TelemetryTest {
         try (Telemetry telemetry = telemetry(SpanPolicy.off())) {
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
 
-            assertEquals(ElectionRefusal.values().length + TreeEvent.Reason.values().length + 1, rejections());
+            assertEquals(ElectionRejection.values().length + TreeEvent.Reason.values().length + 1, rejections());
             assertEquals(1, sum(MurmurMetrics.MULTICAST_JOBS.name()));
             assertEquals(3, sum(MurmurMetrics.MULTICAST_ENTRIES.name()));
             assertEquals(2, sum(MurmurMetrics.MULTICAST_ABANDONMENTS.name()));
@@ -217,7 +217,7 @@ class TelemetryTest {
     private static <E extends Enum<E>> Map<E, Long> onceEach(Class<E> outcomes) {
         OutcomeCounts<E> counts = new OutcomeCounts<>(outcomes);
         EnumSet.allOf(outcomes).forEach(counts::add);
-        return counts.now();
+        return counts.snapshot();
     }
 
     private static void exerciseHost(Telemetry telemetry) {
@@ -266,9 +266,9 @@ class TelemetryTest {
     @Test
     void bothEndsOfAnExchangeAreInOneTraceThoughNoDatagramCarriesIt() {
         try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
-            telemetry.record(EventSamples.PEER, NOW, new Event.DigestAnswered(7, AGENT, Event.Agreement.SAME));
+            telemetry.record(EventSamples.PEER, NOW, new Event.DigestHandled(7, AGENT, Event.Agreement.SAME));
             telemetry.record(
-                    AGENT, NOW + 9, new Event.ExchangeEnded(7, EventSamples.PEER, Event.Agreement.SAME, 1_000));
+                    AGENT, NOW + 9, new Event.ExchangeCompleted(7, EventSamples.PEER, Event.Agreement.SAME, 1_000));
 
             SpanData client = span(SpanKind.CLIENT);
             SpanData server = span(SpanKind.SERVER);
@@ -304,8 +304,8 @@ class TelemetryTest {
         try (Telemetry telemetry = telemetry(SpanPolicy.share(0.25))) {
             for (int exchange = 0; exchange < 4_000; exchange++) {
                 Event.Agreement same = Event.Agreement.SAME;
-                telemetry.record(AGENT, NOW, new Event.ExchangeEnded(exchange, EventSamples.PEER, same, 1));
-                telemetry.record(EventSamples.PEER, NOW, new Event.DigestAnswered(exchange, AGENT, same));
+                telemetry.record(AGENT, NOW, new Event.ExchangeCompleted(exchange, EventSamples.PEER, same, 1));
+                telemetry.record(EventSamples.PEER, NOW, new Event.DigestHandled(exchange, AGENT, same));
             }
 
             Set<String> traces = live.spans().stream().map(SpanData::getTraceId).collect(Collectors.toSet());
@@ -391,8 +391,8 @@ class TelemetryTest {
         ThreadHistograms histograms = new ThreadHistograms(2);
         List<Telemetry> threads = Telemetry.forThreads(histograms, live.openTelemetry(), SpanPolicy.off(), SEED);
         try (Telemetry first = threads.getFirst()) {
-            first.record(AGENT, NOW, new Event.RoundBegan(3, 2));
-            threads.getLast().record(AGENT, NOW, new Event.RoundBegan(2, 0));
+            first.record(AGENT, NOW, new Event.RoundStarted(3, 2));
+            threads.getLast().record(AGENT, NOW, new Event.RoundStarted(2, 0));
 
             assertEquals(2, sum(MurmurMetrics.GOSSIP_ROUNDS.name()));
             assertEquals(5, sum(MurmurMetrics.GOSSIP_CONTACTS.name()));
@@ -409,7 +409,7 @@ class TelemetryTest {
             events.addAll(TreeSamples.all());
             for (int i = 1; i <= 1_000; i++) {
                 Event.Agreement agreement = i % 3 == 0 ? Event.Agreement.SAME : Event.Agreement.DIFFERENT;
-                events.add(new Event.ExchangeEnded(i, EventSamples.PEER, agreement, 17L * i * i));
+                events.add(new Event.ExchangeCompleted(i, EventSamples.PEER, agreement, 17L * i * i));
                 events.add(new Event.EntryApplied(EventSamples.entry(AGENT, i), AGENT, i % 40, i * 100_000L));
             }
             for (int i = 0; i < events.size(); i++) {

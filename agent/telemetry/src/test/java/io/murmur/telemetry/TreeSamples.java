@@ -2,7 +2,7 @@ package io.murmur.telemetry;
 
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionRefusal;
+import io.murmur.hierarchical.election.ElectionRejection;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
@@ -24,11 +24,11 @@ final class TreeSamples {
 
     static List<ElectionEvent> elections() {
         List<ElectionEvent> events = new ArrayList<>(List.of(
-                new ElectionEvent.Asked(2),
-                new ElectionEvent.Stood(2),
+                new ElectionEvent.BecamePreCandidate(2),
+                new ElectionEvent.BecameCandidate(2),
                 new ElectionEvent.BecameLeader(2, 30_000_000),
-                new ElectionEvent.LeaseBegan(2),
-                new ElectionEvent.HandedOver(2, EventSamples.PEER),
+                new ElectionEvent.LeaseAcquired(2),
+                new ElectionEvent.LeadershipTransferred(2, EventSamples.PEER),
                 new ElectionEvent.Followed(2, EventSamples.PEER),
                 new ElectionEvent.Voted(2, EventSamples.PEER),
                 new ElectionEvent.Configured(Configuration.NONE),
@@ -36,9 +36,9 @@ final class TreeSamples {
         for (ElectionEvent.Reason reason : ElectionEvent.Reason.values()) {
             events.add(new ElectionEvent.SteppedDown(2, reason));
         }
-        ElectionMessage message = new ElectionMessage.VoteAnswer(GROUP, 2, 2, true);
-        for (ElectionRefusal reason : ElectionRefusal.values()) {
-            events.add(new ElectionEvent.Refused(EventSamples.PEER, message, reason));
+        ElectionMessage message = new ElectionMessage.VoteResponse(GROUP, 2, 2, true);
+        for (ElectionRejection reason : ElectionRejection.values()) {
+            events.add(new ElectionEvent.Rejected(EventSamples.PEER, message, reason));
         }
         return events;
     }
@@ -48,7 +48,7 @@ final class TreeSamples {
         List<TreeEvent> events = new ArrayList<>(List.of(
                 new TreeEvent.Regrouped(0, 0, GROUP),
                 new TreeEvent.Regrouped(0, BEFORE, GROUP),
-                new TreeEvent.Divided(0, GROUP, 129),
+                new TreeEvent.Split(0, GROUP, 129),
                 new TreeEvent.Merged(0, BEFORE, GROUP),
                 new TreeEvent.Listed(1, GROUP, true),
                 new TreeEvent.Listed(1, GROUP, false),
@@ -56,10 +56,10 @@ final class TreeSamples {
                 new TreeEvent.Abandoned(1, GROUP),
                 new TreeEvent.Counted(7, new Census(1, 1, whole)),
                 new TreeEvent.Counted(7, new Census(1, 0, whole)),
-                new TreeEvent.Uncounted(7),
+                new TreeEvent.CountTimedOut(7),
                 new TreeEvent.Referred(3)));
         for (TreeEvent.Reason reason : TreeEvent.Reason.values()) {
-            events.add(new TreeEvent.Refused(EventSamples.PEER, reason));
+            events.add(new TreeEvent.Rejected(EventSamples.PEER, reason));
         }
         for (ElectionEvent event : elections()) {
             events.add(new TreeEvent.Elected(Descriptor.LEVEL_MAX, GROUP, event));
@@ -69,10 +69,10 @@ final class TreeSamples {
 
     static List<SpreadEvent> spreads() {
         return List.of(
-                new SpreadEvent.Carried(EventSamples.PEER, 1, 3),
+                new SpreadEvent.JobReceived(EventSamples.PEER, 1, 3),
                 new SpreadEvent.Abandoned(EventSamples.PEER, 2),
                 new SpreadEvent.Announced(8, 2),
-                new SpreadEvent.Refused(EventSamples.PEER));
+                new SpreadEvent.Rejected(EventSamples.PEER));
     }
 
     static List<Event> all() {

@@ -26,13 +26,13 @@ public final class FlatSwarm implements Extension, Decider {
     }
 
     @Override
-    public void learnt(Entry entry) {
-        decisions.learnt(entry);
+    public void onEntryApplied(Entry entry) {
+        decisions.onEntry(entry);
     }
 
     @Override
     public void dropped(Entry entry) {
-        decisions.dropped(entry);
+        decisions.onDropped(entry);
     }
 
     @Override

@@ -98,7 +98,7 @@ public final class Hierarchy implements Extension, Decider {
     /**
      * Starts counting the swarm and returns the request number, or 0 if {@value SwarmCount#OPEN_MAX} requests are
      * already pending. The result is emitted under that number as {@link TreeEvent.Counted} or
-     * {@link TreeEvent.Uncounted}, after this call returns and within a few report intervals.
+     * {@link TreeEvent.CountTimedOut}, after this call returns and within a few report intervals.
      */
     public int count(long nowNanos) {
         local.now(nowNanos);
@@ -111,12 +111,12 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     /** Returns the hard state of the agent's elections by group, as a reliable store would hold it. */
-    public Map<Long, HardState> kept() {
+    public Map<Long, HardState> hardStates() {
         return groups.hardStates();
     }
 
     /** Returns the level-0 group as a reliable store would hold it, or 0. */
-    public long keptGroup() {
+    public long persistedGroup() {
         LocalGroup membership = groups.at(0);
         return membership == null ? 0 : membership.group();
     }
@@ -218,7 +218,7 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     private void reject(long from, TreeEvent.Reason reason) {
-        local.observe(new TreeEvent.Refused(from, reason));
+        local.observe(new TreeEvent.Rejected(from, reason));
     }
 
     @Override
@@ -227,7 +227,7 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     @Override
-    public boolean asksSeed(Address seed) {
+    public boolean requestsJoin(Address seed) {
         boolean seeks = local.group() == 0;
         if (seeks) {
             moves.finder().seek(seed);
@@ -236,7 +236,7 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     @Override
-    public boolean answersJoin(Message.Join join, DatagramReader datagram, Reply reply) {
+    public boolean handlesJoin(Message.Join join, DatagramReader datagram, Reply reply) {
         if (local.group() == 0) {
             onJoinRequest(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
             return true;
@@ -285,16 +285,16 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     @Override
-    public void learnt(Entry entry) {
+    public void onEntryApplied(Entry entry) {
         if (decisions != null) {
-            decisions.learnt(entry);
+            decisions.onEntry(entry);
         }
     }
 
     @Override
     public void dropped(Entry entry) {
         if (decisions != null) {
-            decisions.dropped(entry);
+            decisions.onDropped(entry);
         }
     }
 
@@ -311,7 +311,7 @@ public final class Hierarchy implements Extension, Decider {
             startup = null;
         }
         treeProtocol.tick();
-        local.limiter().keepForUrgent(settings.spread().urgentMax(groups.areLed()));
+        local.limiter().reserveForUrgent(settings.spread().urgentMax(groups.areLed()));
         scheduleTick(local.random().jittered(settings.formation().reportNanos()));
     }
 
@@ -325,7 +325,7 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     @Override
-    public boolean isWhole() {
+    public boolean allGroupsReachable() {
         return treeProtocol.isWhole();
     }
 

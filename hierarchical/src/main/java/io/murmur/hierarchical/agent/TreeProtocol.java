@@ -101,7 +101,7 @@ final class TreeProtocol {
             return;
         }
         boolean vanished = membership.leaderlessNanos() > settings.formation().vanishedNanos();
-        if (membership.election().leader() != HardState.NOBODY || vanished) {
+        if (membership.election().leader() != HardState.NO_MEMBER || vanished) {
             groups.retire(level + 1, settings.formation().vanishedNanos());
         }
         reports.report(membership);
@@ -141,8 +141,8 @@ final class TreeProtocol {
             case TreeMessage.Seek seek -> moves.finder().onSeek(seek, reply);
             case TreeMessage.Discovery hail -> merge().receive(hail, from, reply);
             case TreeMessage.CountRequest count -> counting().respond(count, reply);
-            case TreeMessage.Counted counted -> counting().receive(counted, from);
-            case TreeMessage.Pointer pointer -> counting().receive(pointer, from);
+            case TreeMessage.CountResponse counted -> counting().receive(counted, from);
+            case TreeMessage.CountRedirect pointer -> counting().receive(pointer, from);
             case TreeMessage.AddressList addresses -> onAddressList(addresses, from);
         }
     }
@@ -155,7 +155,7 @@ final class TreeProtocol {
     /** Returns true if {@code rejection} is null; otherwise emits a rejection event. */
     private boolean accepts(TreeEvent.@Nullable Reason rejection, long from) {
         if (rejection != null) {
-            local.observe(new TreeEvent.Refused(from, rejection));
+            local.observe(new TreeEvent.Rejected(from, rejection));
         }
         return rejection == null;
     }
@@ -205,7 +205,7 @@ final class TreeProtocol {
         }
         Member sender = local.roster().find(datagram.sender());
         if (!hasExtension && sender != null && sender.status() != Status.LEFT) {
-            reply.say(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
+            reply.add(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
         }
     }
 

@@ -44,7 +44,7 @@ final class Candidate implements Role, Poll.Requester {
     @Override
     public void enter() {
         if (context.vote(term, context.id)) {
-            context.host.observe(new ElectionEvent.Stood(term));
+            context.host.observe(new ElectionEvent.BecameCandidate(term));
             poll.start();
         } else {
             context.failures++;
@@ -66,16 +66,16 @@ final class Candidate implements Role, Poll.Requester {
     }
 
     @Override
-    public ElectionRefusal veto(ElectionMessage.PreVote against) {
-        return ElectionRefusal.OUTRANKED;
+    public ElectionRejection veto(ElectionMessage.PreVote against) {
+        return ElectionRejection.OUTRANKED;
     }
 
     @Override
-    public void onVoteResponse(long from, ElectionMessage.VoteAnswer response) {
+    public void onVoteResponse(long from, ElectionMessage.VoteResponse response) {
         if (response.term() == term && context.configuration().contains(from)) {
             poll.onResponse(from, response.granted(), response.ownTerm());
         } else {
-            context.reject(from, response, ElectionRefusal.UNASKED);
+            context.reject(from, response, ElectionRejection.UNASKED);
         }
     }
 

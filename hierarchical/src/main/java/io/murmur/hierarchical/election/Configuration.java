@@ -10,7 +10,7 @@ import java.util.List;
  * The voting members of a group, dead or alive. Any quorum of a configuration intersects any quorum of the next (Ongaro
  * 2014, section 4.1).
  *
- * @param first the initial candidate of a newly founded group, or {@link HardState#NOBODY}
+ * @param first the initial candidate of a newly founded group, or {@link HardState#NO_MEMBER}
  */
 public record Configuration(Stamp stamp, Electorate electorate, long first) {
     /** The configuration of a member that joins an existing group, until the leader sends the real one. */
@@ -18,12 +18,12 @@ public record Configuration(Stamp stamp, Electorate electorate, long first) {
 
     /** A configuration without an initial candidate. */
     public Configuration(Stamp stamp, Electorate electorate) {
-        this(stamp, electorate, HardState.NOBODY);
+        this(stamp, electorate, HardState.NO_MEMBER);
     }
 
     /** Returns a bootstrap configuration. All founders must be given the same members. */
     public static Configuration founding(Ids members) {
-        return founding(members, HardState.NOBODY);
+        return founding(members, HardState.NO_MEMBER);
     }
 
     /**

@@ -33,7 +33,7 @@ public final class Election {
             HardState kept,
             SeededRandom random,
             ElectionHost host) {
-        if (id == HardState.NOBODY || priority < 0 || priority > ElectionMessage.PRIORITY_MAX) {
+        if (id == HardState.NO_MEMBER || priority < 0 || priority > ElectionMessage.PRIORITY_MAX) {
             throw new IllegalArgumentException("invalid member id " + id + " or priority " + priority);
         }
         context = new ElectionContext(group, id, priority, settings, kept, random, host);
@@ -47,13 +47,13 @@ public final class Election {
     /** Handles a message. {@code from} is the sender in the datagram's header. */
     public void receive(long nowNanos, long from, ElectionMessage message) {
         context.nowNanos = nowNanos;
-        ElectionRefusal rejection = validate(from, message);
+        ElectionRejection rejection = validate(from, message);
         if (rejection == null) {
             dispatch(from, message);
             return;
         }
         context.reject(from, message, rejection);
-        if (rejection == ElectionRefusal.STRANGER
+        if (rejection == ElectionRejection.STRANGER
                 && message instanceof ElectionMessage.PreVote request
                 && request.origin() == from) {
             context.voter().notifyIfRemoved(request);
@@ -64,18 +64,18 @@ public final class Election {
      * Returns why a message is rejected regardless of role, or null. A relayed message is attributed to its origin, and
      * must not request further relaying.
      */
-    private @Nullable ElectionRefusal validate(long from, ElectionMessage message) {
+    private @Nullable ElectionRejection validate(long from, ElectionMessage message) {
         if (message.group() != context.group) {
-            return ElectionRefusal.FOREIGN_GROUP;
+            return ElectionRejection.FOREIGN_GROUP;
         }
         if (!context.knows(from)) {
-            return ElectionRefusal.STRANGER;
+            return ElectionRejection.STRANGER;
         }
         if (message instanceof ElectionMessage.Relayable circular && circular.origin() != from) {
             if (!context.knows(circular.origin())) {
-                return ElectionRefusal.STRANGER;
+                return ElectionRejection.STRANGER;
             }
-            return circular.slice().isEmpty() ? null : ElectionRefusal.SECOND_HAND;
+            return circular.slice().isEmpty() ? null : ElectionRejection.SECOND_HAND;
         }
         return null;
     }
@@ -92,7 +92,7 @@ public final class Election {
                 context.forward(request);
                 role.onVote(request);
             }
-            case ElectionMessage.VoteAnswer response -> role.onVoteResponse(from, response);
+            case ElectionMessage.VoteResponse response -> role.onVoteResponse(from, response);
             case ElectionMessage.Heartbeat heartbeat -> role.onHeartbeat(from, heartbeat);
             case ElectionMessage.HeartbeatAck ack -> role.onHeartbeatAck(from, ack);
             case ElectionMessage.HeartbeatAcks acks -> role.onHeartbeatAcks(from, acks);
@@ -159,7 +159,7 @@ public final class Election {
         return context.term();
     }
 
-    /** Returns the leader of the current term, or {@link HardState#NOBODY} if none is known. */
+    /** Returns the leader of the current term, or {@link HardState#NO_MEMBER} if none is known. */
     public long leader() {
         return context.followed.leader();
     }

@@ -82,9 +82,9 @@ final class ElectionContext {
         nowNanos = startedNanos;
         deferredUntilNanos = startedNanos;
         boolean ranBefore = term > 0 || abstains;
-        boolean founds = configuration.first() != HardState.NOBODY && !isInitialCandidate();
+        boolean founds = configuration.first() != HardState.NO_MEMBER && !isInitialCandidate();
         long boundNanos = ranBefore || founds ? settings.leaseNanos() : 0;
-        followed.lease.grant(ranBefore ? HardState.NOBODY : configuration.first(), startedNanos + boundNanos);
+        followed.lease.grant(ranBefore ? HardState.NO_MEMBER : configuration.first(), startedNanos + boundNanos);
         enter(new Follower(this));
     }
 
@@ -96,7 +96,7 @@ final class ElectionContext {
         return term;
     }
 
-    /** Returns this member's vote in the current term, or {@link HardState#NOBODY}. */
+    /** Returns this member's vote in the current term, or {@link HardState#NO_MEMBER}. */
     long vote() {
         return vote;
     }
@@ -157,7 +157,7 @@ final class ElectionContext {
             host.observe(new ElectionEvent.Removed(removal.stamp()));
             enter(new Follower(this));
         } else {
-            reject(from, removal, ElectionRefusal.STALE_CONFIGURATION);
+            reject(from, removal, ElectionRejection.STALE_CONFIGURATION);
         }
     }
 
@@ -226,8 +226,8 @@ final class ElectionContext {
      * true.
      */
     void advanceTerm(long higherTerm) {
-        setTerm(higherTerm, HardState.NOBODY);
-        termPersisted = host.persist(higherTerm, HardState.NOBODY);
+        setTerm(higherTerm, HardState.NO_MEMBER);
+        termPersisted = host.persist(higherTerm, HardState.NO_MEMBER);
     }
 
     /** Returns whether the term is persisted, retrying the write if necessary. */
@@ -274,7 +274,7 @@ final class ElectionContext {
         }
     }
 
-    void reject(long from, ElectionMessage message, ElectionRefusal reason) {
-        host.observe(new ElectionEvent.Refused(from, message, reason));
+    void reject(long from, ElectionMessage message, ElectionRejection reason) {
+        host.observe(new ElectionEvent.Rejected(from, message, reason));
     }
 }

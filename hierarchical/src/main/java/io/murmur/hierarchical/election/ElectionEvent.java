@@ -6,10 +6,10 @@ import io.murmur.hierarchical.wire.Stamp;
 /** An observable event of an election. Durations are in nanoseconds of the host's clock. */
 public sealed interface ElectionEvent {
     /** This member started a pre-vote for a term. */
-    record Asked(long term) implements ElectionEvent {}
+    record BecamePreCandidate(long term) implements ElectionEvent {}
 
     /** This member started a term as a candidate. */
-    record Stood(long term) implements ElectionEvent {}
+    record BecameCandidate(long term) implements ElectionEvent {}
 
     /**
      * This member won a term.
@@ -19,7 +19,7 @@ public sealed interface ElectionEvent {
     record BecameLeader(long term, long candidacyNanos) implements ElectionEvent {}
 
     /** A quorum granted this leader its first lease of the term, so it may act. */
-    record LeaseBegan(long term) implements ElectionEvent {}
+    record LeaseAcquired(long term) implements ElectionEvent {}
 
     /** This member stopped leading. */
     record SteppedDown(long term, Reason reason) implements ElectionEvent {}
@@ -37,7 +37,7 @@ public sealed interface ElectionEvent {
     }
 
     /** This member transferred leadership to a successor. */
-    record HandedOver(long term, long successor) implements ElectionEvent {}
+    record LeadershipTransferred(long term, long successor) implements ElectionEvent {}
 
     /** This member learned the leader of a term. */
     record Followed(long term, long leader) implements ElectionEvent {}
@@ -52,5 +52,5 @@ public sealed interface ElectionEvent {
     record Removed(Stamp stamp) implements ElectionEvent {}
 
     /** A message was rejected and had no effect. */
-    record Refused(long from, ElectionMessage message, ElectionRefusal reason) implements ElectionEvent {}
+    record Rejected(long from, ElectionMessage message, ElectionRejection reason) implements ElectionEvent {}
 }

@@ -25,7 +25,7 @@ public interface ElectionHost {
     /**
      * Persists the term and vote, replacing the previous ones.
      *
-     * @param vote a member's id, or {@link HardState#NOBODY}
+     * @param vote a member's id, or {@link HardState#NO_MEMBER}
      * @return whether they are durable. If not, either the old or the new values may be stored; the election sends
      *     nothing that depends on the new ones, and retries
      */

@@ -15,7 +15,7 @@ final class FollowedLeader {
     Ids deputies = Ids.NONE;
 
     private final ElectionContext context;
-    private long leader = HardState.NOBODY;
+    private long leader = HardState.NO_MEMBER;
     /** Whether the term's leader has transferred leadership, which voids its heartbeats. */
     private boolean transferred;
 
@@ -33,7 +33,7 @@ final class FollowedLeader {
 
     /** Resets for a new term. A lease that was already granted remains binding. */
     void reset() {
-        leader = HardState.NOBODY;
+        leader = HardState.NO_MEMBER;
         transferred = false;
         round = 0;
     }
@@ -50,7 +50,7 @@ final class FollowedLeader {
      * @param byTransfer whether the leader transferred leadership
      */
     void loseLeader(boolean byTransfer) {
-        leader = HardState.NOBODY;
+        leader = HardState.NO_MEMBER;
         transferred |= byTransfer;
     }
 
@@ -58,23 +58,23 @@ final class FollowedLeader {
 
     /** Returns why a heartbeat is rejected, or null. */
     @Nullable
-    ElectionRefusal validate(long from, ElectionMessage.Heartbeat heartbeat) {
+    ElectionRejection validate(long from, ElectionMessage.Heartbeat heartbeat) {
         boolean currentTerm = heartbeat.term() == context.term();
         if (heartbeat.term() < context.term() || (currentTerm && transferred)) {
-            return ElectionRefusal.STALE_TERM;
+            return ElectionRejection.STALE_TERM;
         }
-        if (currentTerm && leader != HardState.NOBODY && leader != heartbeat.origin()) {
-            return ElectionRefusal.SECOND_LEADER;
+        if (currentTerm && leader != HardState.NO_MEMBER && leader != heartbeat.origin()) {
+            return ElectionRejection.SECOND_LEADER;
         }
         if (currentTerm && heartbeat.round() < round) {
-            return ElectionRefusal.STALE_ROUND;
+            return ElectionRejection.STALE_ROUND;
         }
         if (heartbeat.leaseNanos() > context.settings.leaseNanos()) {
-            return ElectionRefusal.LEASE_TOO_LONG;
+            return ElectionRejection.LEASE_TOO_LONG;
         }
         Ids members = heartbeat.electorate().members();
         boolean inside = members.contains(heartbeat.origin()) && members.contains(from);
-        return members.size() > 0 && !inside ? ElectionRefusal.LEADER_OUTSIDE : null;
+        return members.size() > 0 && !inside ? ElectionRejection.LEADER_OUTSIDE : null;
     }
 
     /**
@@ -82,7 +82,7 @@ final class FollowedLeader {
      * term.
      */
     void onHeartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
-        ElectionRefusal rejection = validate(from, heartbeat);
+        ElectionRejection rejection = validate(from, heartbeat);
         if (rejection != null) {
             context.reject(from, heartbeat, rejection);
             if (heartbeat.term() < context.term() && context.persistTerm()) {
@@ -136,7 +136,7 @@ final class FollowedLeader {
      */
     private void respond(long to, ElectionMessage.Heartbeat heartbeat) {
         if (!context.persistTerm()) {
-            context.reject(to, heartbeat, ElectionRefusal.ABSTAINS);
+            context.reject(to, heartbeat, ElectionRejection.ABSTAINS);
         } else if (heartbeat.slice().isEmpty()
                 || !context.configuration().stamp().equals(heartbeat.stamp())) {
             acknowledge(to, heartbeat);
@@ -160,7 +160,7 @@ final class FollowedLeader {
     /** Handles the acknowledgement of a heartbeat that this member relayed. */
     void onAck(long from, ElectionMessage.HeartbeatAck ack) {
         if (relay == null || !relay.onAck(from, ack)) {
-            context.reject(from, ack, ElectionRefusal.UNASKED);
+            context.reject(from, ack, ElectionRejection.UNASKED);
         }
     }
 
@@ -175,13 +175,13 @@ final class FollowedLeader {
     /** Handles a leadership transfer. The successor campaigns immediately, and the other members hold back. */
     void onTransfer(ElectionMessage.Transfer transfer) {
         if (transfer.term() < context.term()) {
-            context.reject(transfer.origin(), transfer, ElectionRefusal.STALE_TERM);
+            context.reject(transfer.origin(), transfer, ElectionRejection.STALE_TERM);
         } else if (transfer.term() > context.term() || leader != transfer.origin()) {
-            context.reject(transfer.origin(), transfer, ElectionRefusal.NOT_THE_LEADER);
+            context.reject(transfer.origin(), transfer, ElectionRejection.NOT_THE_LEADER);
         } else {
             context.forward(transfer);
             loseLeader(true);
-            lease.grant(HardState.NOBODY, context.nowNanos);
+            lease.grant(HardState.NO_MEMBER, context.nowNanos);
             context.defer();
             boolean campaigns = transfer.successor() == context.id && context.mayCampaign();
             context.enter(campaigns ? new Candidate(context, context.term() + 1) : new Follower(context));

@@ -77,7 +77,7 @@ final class Follower implements Role {
     }
 
     @Override
-    public @Nullable ElectionRefusal veto(ElectionMessage.PreVote against) {
+    public @Nullable ElectionRejection veto(ElectionMessage.PreVote against) {
         return null;
     }
 

@@ -101,10 +101,10 @@ final class FollowerTracker {
         return holding;
     }
 
-    /** Returns the first deputy if it has at least this priority, or {@link HardState#NOBODY}. */
+    /** Returns the first deputy if it has at least this priority, or {@link HardState#NO_MEMBER}. */
     long outranking(int priority, long sinceNanos) {
         List<FollowerProgress> ready = ready(sinceNanos);
-        return ready.isEmpty() || ready.getFirst().priority < priority ? HardState.NOBODY : ready.getFirst().id;
+        return ready.isEmpty() || ready.getFirst().priority < priority ? HardState.NO_MEMBER : ready.getFirst().id;
     }
 
     /** Returns the members that responded since {@code sinceNanos}, by priority and then in configuration order. */

@@ -5,7 +5,7 @@ package io.murmur.hierarchical.election;
  * follower votes only for its holder.
  */
 final class GrantedLease {
-    private long holder = HardState.NOBODY;
+    private long holder = HardState.NO_MEMBER;
     private long untilNanos;
 
     /**
@@ -24,7 +24,7 @@ final class GrantedLease {
 
     /** Returns whether a member holds this lease and it has not expired. */
     boolean holds(long member, long nowNanos) {
-        return member != HardState.NOBODY && member == holder && nowNanos < untilNanos;
+        return member != HardState.NO_MEMBER && member == holder && nowNanos < untilNanos;
     }
 
     long untilNanos() {

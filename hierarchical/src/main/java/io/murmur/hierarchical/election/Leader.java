@@ -113,7 +113,7 @@ final class Leader implements Role {
     private void sendHeartbeats() {
         if (acts(context.nowNanos) && context.nowNanos - electedNanos >= context.settings.handOverAfterNanos()) {
             long better = followers.outranking(context.priority + context.settings.handOverMargin(), recentNanos());
-            if (better != HardState.NOBODY) {
+            if (better != HardState.NO_MEMBER) {
                 transferLeadership(better);
                 return;
             }
@@ -147,12 +147,12 @@ final class Leader implements Role {
 
     /** Handles a late vote, which still shows that the member is alive. */
     @Override
-    public void onVoteResponse(long from, ElectionMessage.VoteAnswer response) {
+    public void onVoteResponse(long from, ElectionMessage.VoteResponse response) {
         FollowerProgress follower = followers.find(from);
         if (response.term() == term && response.granted() && follower != null && follower.relayRound == 0) {
             follower.unresponsive = false;
         } else {
-            context.reject(from, response, ElectionRefusal.UNASKED);
+            context.reject(from, response, ElectionRejection.UNASKED);
         }
     }
 
@@ -161,9 +161,9 @@ final class Leader implements Role {
         FollowerProgress follower = followers.find(from);
         HeartbeatRound round = rounds.find(ack.round());
         if (follower == null || round == null) {
-            context.reject(from, ack, ElectionRefusal.UNASKED);
+            context.reject(from, ack, ElectionRejection.UNASKED);
         } else if (ack.term() < term) {
-            context.reject(from, ack, ElectionRefusal.STALE_TERM);
+            context.reject(from, ack, ElectionRejection.STALE_TERM);
         } else if (ack.term() > term) {
             campaignAgain(Math.min(ack.term() + 1, ElectionMessage.TERM_MAX));
         } else {
@@ -176,9 +176,9 @@ final class Leader implements Role {
     public void onHeartbeatAcks(long from, ElectionMessage.HeartbeatAcks acks) {
         HeartbeatRound round = rounds.find(acks.round());
         if (acks.term() != term) {
-            context.reject(from, acks, ElectionRefusal.STALE_TERM);
+            context.reject(from, acks, ElectionRejection.STALE_TERM);
         } else if (round == null || !round.isAssigned(from, acks)) {
-            context.reject(from, acks, ElectionRefusal.UNASKED);
+            context.reject(from, acks, ElectionRejection.UNASKED);
         } else {
             for (ElectionMessage.Ack ack : acks.acks()) {
                 FollowerProgress follower =
@@ -198,7 +198,7 @@ final class Leader implements Role {
     private void renew(long sentNanos) {
         if (followers.renew(sentNanos, context.configuration().quorum()) && !leased) {
             leased = true;
-            context.host.observe(new ElectionEvent.LeaseBegan(term));
+            context.host.observe(new ElectionEvent.LeaseAcquired(term));
         }
     }
 
@@ -212,13 +212,13 @@ final class Leader implements Role {
     }
 
     @Override
-    public ElectionRefusal veto(ElectionMessage.PreVote against) {
-        return ElectionRefusal.LEASE;
+    public ElectionRejection veto(ElectionMessage.PreVote against) {
+        return ElectionRejection.LEASE;
     }
 
     @Override
     public void onVote(ElectionMessage.Vote request) {
-        context.voter().respond(request, ElectionRefusal.LEASE);
+        context.voter().respond(request, ElectionRejection.LEASE);
     }
 
     @Override
@@ -231,7 +231,7 @@ final class Leader implements Role {
 
     @Override
     public void onRemoval(long from, ElectionMessage.Removal removal) {
-        context.reject(from, removal, ElectionRefusal.UNASKED);
+        context.reject(from, removal, ElectionRejection.UNASKED);
     }
 
     @Override
@@ -267,13 +267,13 @@ final class Leader implements Role {
 
     /** Returns whether a recently responsive member could take over. */
     boolean hasSuccessor() {
-        return followers.outranking(0, recentNanos()) != HardState.NOBODY;
+        return followers.outranking(0, recentNanos()) != HardState.NO_MEMBER;
     }
 
     @Override
     public void leave() {
         long successor = followers.outranking(0, recentNanos());
-        if (successor == HardState.NOBODY) {
+        if (successor == HardState.NO_MEMBER) {
             stepDown(Reason.LEFT);
         } else {
             transferLeadership(successor);
@@ -284,7 +284,7 @@ final class Leader implements Role {
     private void transferLeadership(long successor) {
         resign(Reason.HANDED_OVER, true);
         context.defer();
-        context.host.observe(new ElectionEvent.HandedOver(term, successor));
+        context.host.observe(new ElectionEvent.LeadershipTransferred(term, successor));
         rounds.markRelays();
         sendTransfer(Slice.NONE, successor, successor);
         List<FollowerProgress> rest = followers.all().stream()

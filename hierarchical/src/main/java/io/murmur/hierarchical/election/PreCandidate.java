@@ -34,7 +34,7 @@ final class PreCandidate implements Role, Poll.Requester {
 
     @Override
     public void enter() {
-        context.host.observe(new ElectionEvent.Asked(term));
+        context.host.observe(new ElectionEvent.BecamePreCandidate(term));
         poll.start();
     }
 
@@ -57,16 +57,16 @@ final class PreCandidate implements Role, Poll.Requester {
 
     /** Breaks the tie between concurrent pre-candidates: by deputy rank, then by higher priority, then by lower id. */
     @Override
-    public @Nullable ElectionRefusal veto(ElectionMessage.PreVote against) {
+    public @Nullable ElectionRejection veto(ElectionMessage.PreVote against) {
         int rank = rank(context.id);
         int otherRank = rank(against.origin());
         if (rank != otherRank) {
-            return rank < otherRank ? ElectionRefusal.OUTRANKED : null;
+            return rank < otherRank ? ElectionRejection.OUTRANKED : null;
         }
         boolean precedes = against.priority() == context.priority
                 ? Long.compareUnsigned(context.id, against.origin()) < 0
                 : context.priority > against.priority();
-        return precedes ? ElectionRefusal.OUTRANKED : null;
+        return precedes ? ElectionRejection.OUTRANKED : null;
     }
 
     private int rank(long member) {
@@ -80,7 +80,7 @@ final class PreCandidate implements Role, Poll.Requester {
         if (expected && context.configuration().contains(from)) {
             poll.onResponse(from, response.granted(), response.ownTerm());
         } else {
-            context.reject(from, response, ElectionRefusal.UNASKED);
+            context.reject(from, response, ElectionRejection.UNASKED);
         }
     }
 

@@ -20,7 +20,7 @@ sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
 
     /** Returns why this role denies a pre-vote, or null. */
     @Nullable
-    ElectionRefusal veto(ElectionMessage.PreVote against);
+    ElectionRejection veto(ElectionMessage.PreVote against);
 
     default void onPreVote(ElectionMessage.PreVote request) {
         if (context().voter().respond(request, veto(request))) {
@@ -40,11 +40,11 @@ sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
     }
 
     default void onPreVoteResponse(long from, ElectionMessage.PreVoteResponse response) {
-        context().reject(from, response, ElectionRefusal.UNASKED);
+        context().reject(from, response, ElectionRejection.UNASKED);
     }
 
-    default void onVoteResponse(long from, ElectionMessage.VoteAnswer response) {
-        context().reject(from, response, ElectionRefusal.UNASKED);
+    default void onVoteResponse(long from, ElectionMessage.VoteResponse response) {
+        context().reject(from, response, ElectionRejection.UNASKED);
     }
 
     default void onHeartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
@@ -56,7 +56,7 @@ sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
     }
 
     default void onHeartbeatAcks(long from, ElectionMessage.HeartbeatAcks acks) {
-        context().reject(from, acks, ElectionRefusal.UNASKED);
+        context().reject(from, acks, ElectionRejection.UNASKED);
     }
 
     default void onTransfer(ElectionMessage.Transfer transfer) {

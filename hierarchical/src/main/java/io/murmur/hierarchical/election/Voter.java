@@ -18,13 +18,13 @@ record Voter(ElectionContext context) {
      *
      * @param veto why this member's role denies it, or null
      */
-    boolean respond(ElectionMessage.PreVote request, @Nullable ElectionRefusal veto) {
+    boolean respond(ElectionMessage.PreVote request, @Nullable ElectionRejection veto) {
         if (!context.persistTerm()) {
             return abstain(request);
         }
-        ElectionRefusal invalid = validate(request);
+        ElectionRejection invalid = validate(request);
         deferIfLeased(request, invalid);
-        ElectionRefusal rejection = invalid == null ? veto : invalid;
+        ElectionRejection rejection = invalid == null ? veto : invalid;
         boolean granted = rejection == null;
         if (rejection != null) {
             context.reject(request.origin(), request, rejection);
@@ -55,7 +55,7 @@ record Voter(ElectionContext context) {
 
     /** Sends no response, because this member could not honour it after a crash. A retry may succeed. */
     private boolean abstain(ElectionMessage.VoteRequest request) {
-        context.reject(request.origin(), request, ElectionRefusal.ABSTAINS);
+        context.reject(request.origin(), request, ElectionRejection.ABSTAINS);
         return false;
     }
 
@@ -64,10 +64,10 @@ record Voter(ElectionContext context) {
      *
      * @param veto why this member's role denies it, or null
      */
-    boolean respond(ElectionMessage.Vote request, @Nullable ElectionRefusal veto) {
-        ElectionRefusal invalid = validate(request);
+    boolean respond(ElectionMessage.Vote request, @Nullable ElectionRejection veto) {
+        ElectionRejection invalid = validate(request);
         deferIfLeased(request, invalid);
-        ElectionRefusal rejection = invalid == null ? veto : invalid;
+        ElectionRejection rejection = invalid == null ? veto : invalid;
         boolean granted = rejection == null;
         boolean alreadyVoted = request.term() == context.term() && context.vote() == request.origin();
         if (granted ? !alreadyVoted && !context.vote(request.term(), request.origin()) : !context.persistTerm()) {
@@ -78,12 +78,12 @@ record Voter(ElectionContext context) {
         }
         context.send(
                 request.origin(),
-                new ElectionMessage.VoteAnswer(context.group, request.term(), context.term(), granted));
+                new ElectionMessage.VoteResponse(context.group, request.term(), context.term(), granted));
         return granted;
     }
 
-    private void deferIfLeased(ElectionMessage.VoteRequest request, @Nullable ElectionRefusal rejection) {
-        if (rejection == ElectionRefusal.LEASE) {
+    private void deferIfLeased(ElectionMessage.VoteRequest request, @Nullable ElectionRejection rejection) {
+        if (rejection == ElectionRejection.LEASE) {
             context.deferredVote = new Deferred(request, context.nowNanos + context.settings.candidacyNanos());
         }
     }
@@ -104,35 +104,35 @@ record Voter(ElectionContext context) {
         return due.request;
     }
 
-    private @Nullable ElectionRefusal validate(ElectionMessage.PreVote request) {
+    private @Nullable ElectionRejection validate(ElectionMessage.PreVote request) {
         if (request.term() <= context.term()) {
-            return ElectionRefusal.STALE_TERM;
+            return ElectionRejection.STALE_TERM;
         }
         return request.stamp().isBefore(context.configuration().stamp())
-                ? ElectionRefusal.STALE_CONFIGURATION
+                ? ElectionRejection.STALE_CONFIGURATION
                 : checkEligible(request.origin());
     }
 
-    private @Nullable ElectionRefusal validate(ElectionMessage.Vote request) {
+    private @Nullable ElectionRejection validate(ElectionMessage.Vote request) {
         boolean currentTerm = request.term() == context.term();
         long leader = context.followed.leader();
         if (request.term() < context.term()) {
-            return ElectionRefusal.STALE_TERM;
+            return ElectionRejection.STALE_TERM;
         }
         if (request.stamp().isBefore(context.configuration().stamp())) {
-            return ElectionRefusal.STALE_CONFIGURATION;
+            return ElectionRejection.STALE_CONFIGURATION;
         }
-        if (currentTerm && leader != HardState.NOBODY && leader != request.origin()) {
-            return ElectionRefusal.SECOND_LEADER;
+        if (currentTerm && leader != HardState.NO_MEMBER && leader != request.origin()) {
+            return ElectionRejection.SECOND_LEADER;
         }
-        boolean voted = currentTerm && context.vote() != HardState.NOBODY && context.vote() != request.origin();
-        return voted ? ElectionRefusal.VOTED : checkEligible(request.origin());
+        boolean voted = currentTerm && context.vote() != HardState.NO_MEMBER && context.vote() != request.origin();
+        return voted ? ElectionRejection.VOTED : checkEligible(request.origin());
     }
 
-    private @Nullable ElectionRefusal checkEligible(long candidate) {
+    private @Nullable ElectionRejection checkEligible(long candidate) {
         if (context.abstains) {
-            return ElectionRefusal.ABSTAINS;
+            return ElectionRejection.ABSTAINS;
         }
-        return context.followed.lease.excludes(candidate, context.nowNanos) ? ElectionRefusal.LEASE : null;
+        return context.followed.lease.excludes(candidate, context.nowNanos) ? ElectionRejection.LEASE : null;
     }
 }

@@ -13,17 +13,17 @@ public interface ElectionStore {
      *
      * @param founding the initial configuration if nothing is stored
      */
-    default HardState kept(long group, Configuration founding) {
+    default HardState load(long group, Configuration founding) {
         return HardState.fresh(founding);
     }
 
     /** Persists the term and vote. Returns whether both are durable. */
-    default boolean keep(long group, long term, long vote) {
+    default boolean persist(long group, long term, long vote) {
         return true;
     }
 
     /** Persists the configuration. Returns whether it is durable. */
-    default boolean keep(long group, Configuration configuration) {
+    default boolean persist(long group, Configuration configuration) {
         return true;
     }
 

@@ -20,7 +20,7 @@ final class GroupMembers {
     static Ids ofGroup(Roster roster) {
         long[] ids = new long[Ids.MAX];
         int count = 0;
-        for (int at = 0; at < roster.places() && count < ids.length; at++) {
+        for (int at = 0; at < roster.slots() && count < ids.length; at++) {
             Member member = roster.at(at);
             if (member != null && member.status().live()) {
                 ids[count++] = member.id();

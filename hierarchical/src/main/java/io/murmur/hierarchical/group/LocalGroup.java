@@ -189,7 +189,7 @@ public final class LocalGroup implements ElectionHost {
         DatagramWriter datagram = local.open(address);
         if (addresses != null && message instanceof ElectionMessage.Relayable circular) {
             int space =
-                    datagram.room() - extension.body().length() - 2 * EXTENSION_BYTES - TreeMessage.ADDRESS_LIST_BYTES;
+                    datagram.remaining() - extension.body().length() - 2 * EXTENSION_BYTES - TreeMessage.ADDRESS_LIST_BYTES;
             writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
         return datagram.write(extension) && local.sendUrgent(address, datagram);
@@ -208,17 +208,17 @@ public final class LocalGroup implements ElectionHost {
 
     @Override
     public <T> T intern(T value) {
-        return groups.shared(value);
+        return groups.intern(value);
     }
 
     @Override
     public boolean persist(long term, long vote) {
-        return groups.store().keep(group, term, vote);
+        return groups.store().persist(group, term, vote);
     }
 
     @Override
     public boolean persist(Configuration configuration) {
-        boolean kept = groups.store().keep(group, configuration);
+        boolean kept = groups.store().persist(group, configuration);
         if (kept && addresses != null) {
             addresses.setMembers(configuration.members(), local.nowNanos());
         }

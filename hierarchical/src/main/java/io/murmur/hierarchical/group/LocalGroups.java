@@ -85,7 +85,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     public void tree(KnownTree next) {
         if (next != tree) {
             rememberUnits(next);
-            tree = interner.shared(next);
+            tree = interner.intern(next);
         }
     }
 
@@ -105,8 +105,8 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     }
 
     @Override
-    public <T> T shared(T value) {
-        return interner.shared(value);
+    public <T> T intern(T value) {
+        return interner.intern(value);
     }
 
     /** Records that a group or unit was abandoned. Its agents may return. */
@@ -222,7 +222,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
                 level,
                 group,
                 replaced,
-                kept == null ? store.kept(group, interner.shared(configuration)) : kept,
+                kept == null ? store.load(group, interner.intern(configuration)) : kept,
                 local,
                 this,
                 settings.election(),
@@ -328,14 +328,14 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
                 && membership.wasElectedWithin(settings.formation().vanishedNanos());
         return level == 0
                 ? liveMembers()
-                : interner.shared(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew));
+                : interner.intern(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew));
     }
 
     @SuppressWarnings("ReferenceEquality") // rosters are immutable
     private Ids liveMembers() {
         Roster roster = local.roster();
         if (roster != cachedRoster) {
-            liveMembers = interner.shared(GroupMembers.ofGroup(roster));
+            liveMembers = interner.intern(GroupMembers.ofGroup(roster));
             cachedRoster = roster;
         }
         return liveMembers;

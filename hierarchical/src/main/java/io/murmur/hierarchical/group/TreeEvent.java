@@ -12,7 +12,7 @@ public sealed interface TreeEvent extends Event.Extended {
     record Regrouped(int level, long before, long group) implements TreeEvent {}
 
     /** This agent, as leader, split its group in two. */
-    record Divided(int level, long group, int members) implements TreeEvent {}
+    record Split(int level, long group, int members) implements TreeEvent {}
 
     /** This agent, as leader, ordered its group to merge into another. */
     record Merged(int level, long group, long into) implements TreeEvent {}
@@ -30,13 +30,13 @@ public sealed interface TreeEvent extends Event.Extended {
     record Counted(int number, Census census) implements TreeEvent {}
 
     /** A count request received no response. */
-    record Uncounted(int number) implements TreeEvent {}
+    record CountTimedOut(int number) implements TreeEvent {}
 
     /** A joining agent was referred to other groups. */
     record Referred(int contacts) implements TreeEvent {}
 
     /** A message was rejected and had no effect. */
-    record Refused(long from, Reason reason) implements TreeEvent {}
+    record Rejected(long from, Reason reason) implements TreeEvent {}
 
     /** Why a message was rejected. The constants' names are exported as telemetry attribute values. */
     enum Reason {

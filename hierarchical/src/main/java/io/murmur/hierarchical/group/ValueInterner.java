@@ -9,7 +9,7 @@ public interface ValueInterner {
     ValueInterner NONE = new ValueInterner() {};
 
     /** Returns a canonical instance equal to {@code value}. */
-    default <T> T shared(T value) {
+    default <T> T intern(T value) {
         return value;
     }
 }

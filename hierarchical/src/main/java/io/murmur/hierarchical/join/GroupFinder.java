@@ -204,7 +204,7 @@ public final class GroupFinder {
 
     /** Responds to an agent that is searching for a group. */
     public void onSeek(TreeMessage.Seek seek, Reply reply) {
-        reply.say(TreeCodec.wrap(offers(seek.zone(), hasCapacity())));
+        reply.add(TreeCodec.wrap(offers(seek.zone(), hasCapacity())));
     }
 
     /** Refers a joining agent elsewhere if this group is full. Returns whether it did. */
@@ -216,7 +216,7 @@ public final class GroupFinder {
         if (elsewhere.contacts().isEmpty()) {
             return false;
         }
-        reply.say(TreeCodec.wrap(elsewhere));
+        reply.add(TreeCodec.wrap(elsewhere));
         local.observe(new TreeEvent.Referred(elsewhere.contacts().size()));
         return true;
     }

@@ -243,7 +243,7 @@ public final class GroupMoves {
 
     /** Responds that this agent is not a member of a group. */
     public void deny(long group, Reply reply) {
-        reply.say(TreeCodec.wrap(new TreeMessage.Left(group)));
+        reply.add(TreeCodec.wrap(new TreeMessage.Left(group)));
     }
 
     /** Marks a member as left after its departure notice was lost. Returns why the message is rejected, or null. */

@@ -86,7 +86,7 @@ public final class Startup {
             }
         }
         if (group != 0 && local.lifecycle() == Lifecycle.JOINING) {
-            reply.say(new Message.Join(local.self()));
+            reply.add(new Message.Join(local.self()));
         }
     }
 

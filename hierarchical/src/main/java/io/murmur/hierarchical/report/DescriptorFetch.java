@@ -52,7 +52,7 @@ final class DescriptorFetch {
                 ? null
                 : held.get(local.random().nextInt(held.size())).node(0);
         if (peer == null || peer.id() == local.id()) {
-            leader.say(request);
+            leader.add(request);
         } else {
             local.send(peer.address(), request);
         }
@@ -73,7 +73,7 @@ final class DescriptorFetch {
         for (int from = 0; from < wanted.size() && responses.tryAcquire(); ) {
             int count = TreeCodec.fitting(wanted, from);
             List<Descriptor> some = wanted.subList(from, from + count);
-            reply.say(TreeCodec.wrap(new TreeMessage.Listing(lookup.level(), lookup.unit(), some)));
+            reply.add(TreeCodec.wrap(new TreeMessage.Listing(lookup.level(), lookup.unit(), some)));
             from += count;
         }
     }
@@ -89,7 +89,7 @@ final class DescriptorFetch {
         for (Descriptor group : listing.groups()) {
             Descriptor held = directory.find(group.group());
             if (held == null || group.isAfter(held)) {
-                directory = directory.with(groups.shared(group));
+                directory = directory.with(groups.intern(group));
             }
         }
         groups.tree(groups.tree().with(directory));

@@ -89,7 +89,7 @@ public final class DirectorySync {
         if (isAuthoritative(from, level)) {
             return true;
         }
-        local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.NOT_THE_LEADER));
+        local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.NOT_THE_LEADER));
         return false;
     }
 
@@ -126,10 +126,10 @@ public final class DirectorySync {
             return false;
         }
         if (known == null || known.group() != unit.group() || unit.isAfter(known)) {
-            tree = tree.with(groups.shared(unit));
+            tree = tree.with(groups.intern(unit));
         } else if (above.reach() < unit.level() && known.isAfter(unit)) {
             TreeMessage later = new TreeMessage.Above(above.height(), above.reach(), above.whole(), known);
-            reply.say(TreeCodec.wrap(later));
+            reply.add(TreeCodec.wrap(later));
         }
         groups.tree(tree.top() > above.height() ? tree.upTo(above.height()) : tree);
         if (membership != null) {

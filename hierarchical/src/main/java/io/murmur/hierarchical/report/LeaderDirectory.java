@@ -149,7 +149,7 @@ public final class LeaderDirectory {
         }
         Descriptor held = directory.find(group.group());
         if (held == null || group.isAfter(held)) {
-            groups.tree(groups.tree().with(directory.with(groups.shared(group))));
+            groups.tree(groups.tree().with(directory.with(groups.intern(group))));
             local.observe(new TreeEvent.Listed(level, group.group(), held == null));
         }
         if (replaced != 0) {
@@ -196,7 +196,7 @@ public final class LeaderDirectory {
         if (report.chain() != directories.chain(membership.level(), reach, whole)) {
             if (chains.tryAcquire(
                     local.limiter().regularMax() / 2 - local.limiter().sent())) {
-                directories.above(membership.level(), reach, whole).forEach(reply::say);
+                directories.above(membership.level(), reach, whole).forEach(reply::add);
             }
         }
         if (report.directories() != directories.digest(membership.level(), member)) {
@@ -211,9 +211,9 @@ public final class LeaderDirectory {
         for (int level = Math.max(1, from); level <= directories.replicatedLevel(from, member); level++) {
             Directory directory = groups.tree().directory(level);
             if (directory != null) {
-                reply.say(TreeCodec.wrap(new TreeMessage.Index(level, directory.unit(), fingerprints(directory))));
+                reply.add(TreeCodec.wrap(new TreeMessage.Index(level, directory.unit(), fingerprints(directory))));
                 if (!directory.absent().isEmpty()) {
-                    reply.say(TreeCodec.wrap(new TreeMessage.Absent(level, directory.unit(), directory.absent())));
+                    reply.add(TreeCodec.wrap(new TreeMessage.Absent(level, directory.unit(), directory.absent())));
                 }
             }
         }

@@ -158,7 +158,7 @@ public final class Reports {
         if (membership.leads()) {
             Descriptor self = report.self();
             long child = self == null ? from : self.group();
-            Summary clamped = groups.shared(report.summary().clampedTo(local.nowMillis()));
+            Summary clamped = groups.intern(report.summary().clampedTo(local.nowMillis()));
             summaries.reports(membership.level()).report(child, clamped, local.nowNanos());
             if (self != null) {
                 sync.leaderDirectory().list(membership.level(), self, report.replaced());

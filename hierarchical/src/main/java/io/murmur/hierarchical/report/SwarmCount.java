@@ -69,7 +69,7 @@ public final class SwarmCount {
 
     /**
      * Starts a count and returns its request number, or 0 if too many are pending. The result is emitted under that
-     * number as {@link TreeEvent.Counted} or {@link TreeEvent.Uncounted}.
+     * number as {@link TreeEvent.Counted} or {@link TreeEvent.CountTimedOut}.
      */
     public int start() {
         if (open.size() >= OPEN_MAX) {
@@ -148,18 +148,18 @@ public final class SwarmCount {
 
     private void close(int number, @Nullable Census census) {
         open.remove(number);
-        local.observe(census == null ? new TreeEvent.Uncounted(number) : new TreeEvent.Counted(number, census));
+        local.observe(census == null ? new TreeEvent.CountTimedOut(number) : new TreeEvent.Counted(number, census));
     }
 
     /** Handles a response. */
-    public void receive(TreeMessage.Counted counted, long from) {
+    public void receive(TreeMessage.CountResponse counted, long from) {
         PendingCount pending = open.get(counted.number());
         Summary summary = counted.summary();
         boolean consistent = counted.reach() <= counted.height() && summary.groups() >= 1 && summary.live() >= 1;
         if (pending == null || !pending.queried.contains(from)) {
-            local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.UNASKED));
+            local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.UNASKED));
         } else if (!consistent) {
-            local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.DOES_NOT_ADD_UP));
+            local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.DOES_NOT_ADD_UP));
         } else {
             int height = Math.max(counted.height(), groups.tree().top());
             Summary clamped = summary.clampedTo(local.nowMillis());
@@ -168,10 +168,10 @@ public final class SwarmCount {
     }
 
     /** Follows a redirect. */
-    public void receive(TreeMessage.Pointer redirect, long from) {
+    public void receive(TreeMessage.CountRedirect redirect, long from) {
         PendingCount pending = open.get(redirect.number());
         if (pending == null || !pending.queried.contains(from)) {
-            local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.UNASKED));
+            local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.UNASKED));
         } else if (redirect.leader().id() != local.id()
                 && !pending.queried.contains(redirect.leader().id())
                 && pending.queried.size() < QUERIED_MAX) {
@@ -193,11 +193,11 @@ public final class SwarmCount {
         LocalGroup highest = groups.at(groups.highest());
         Contact leader = highest == null ? null : highest.leader();
         if (leader != null) {
-            reply.say(TreeCodec.wrap(new TreeMessage.Pointer(count.number(), leader)));
+            reply.add(TreeCodec.wrap(new TreeMessage.CountRedirect(count.number(), leader)));
         }
         if (own != null) {
-            TreeMessage response = new TreeMessage.Counted(count.number(), own.height(), own.reach(), own.summary());
-            reply.say(TreeCodec.wrap(response));
+            TreeMessage response = new TreeMessage.CountResponse(count.number(), own.height(), own.reach(), own.summary());
+            reply.add(TreeCodec.wrap(response));
         }
     }
 

@@ -34,7 +34,7 @@ final class DissolvedGroups {
         List<TreeMessage> known = dissolved.getOrDefault(group, List.of());
         if (known.isEmpty() || (listsFounders(order) && !known.contains(order))) {
             List<TreeMessage> more = new ArrayList<>(known);
-            more.add(interner.shared(order));
+            more.add(interner.intern(order));
             put(group, List.copyOf(more));
         }
     }
@@ -76,7 +76,7 @@ final class DissolvedGroups {
             @Nullable List<TreeMessage> known = dissolved.get(followed.get(i));
             if (known != null) {
                 TreeMessage order = orderFor(known, agent);
-                reply.say(TreeCodec.wrap(order));
+                reply.add(TreeCodec.wrap(order));
                 followed.addAll(successors(order));
             }
         }

@@ -102,7 +102,7 @@ public final class LeaderDuties {
      */
     public static Configuration founding(Descriptor group, Ids members) {
         Contact first = group.node(0);
-        return Configuration.founding(members, first == null ? HardState.NOBODY : first.id());
+        return Configuration.founding(members, first == null ? HardState.NO_MEMBER : first.id());
     }
 
     // --- merging ---------------------------------------------------------------------------------------------------

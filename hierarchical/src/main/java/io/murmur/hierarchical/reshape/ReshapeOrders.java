@@ -53,7 +53,7 @@ public final class ReshapeOrders {
             return;
         }
         GroupSplit split = new GroupSplit(groups, membership, members.reporting(membership.level()));
-        local.observe(new TreeEvent.Divided(membership.level(), membership.group(), split.size()));
+        local.observe(new TreeEvent.Split(membership.level(), membership.group(), split.size()));
         split.enqueue(queue, settings.formation().relays());
         dissolved.remember(membership.group(), split.lower());
         dissolved.remember(membership.group(), split.upper());

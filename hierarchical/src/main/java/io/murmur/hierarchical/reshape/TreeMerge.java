@@ -181,7 +181,7 @@ public final class TreeMerge {
      */
     public void receive(TreeMessage.Discovery discovery, long from, Reply reply) {
         if (!names(discovery.chain(), from) && !(discovery.response() && isDiscoveryTarget(reply.to()))) {
-            local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.STRANGER));
+            local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.STRANGER));
             return;
         }
         LocalGroup orphaned = top();
@@ -198,7 +198,7 @@ public final class TreeMerge {
             reconcile(top, mine, discovery);
         }
         if (!discovery.response() && !ledTree().isEmpty()) {
-            reply.say(TreeCodec.wrap(discovery(true)));
+            reply.add(TreeCodec.wrap(discovery(true)));
         }
     }
 
@@ -207,7 +207,7 @@ public final class TreeMerge {
         Descriptor known = groups.tree().unit(level);
         Descriptor heard = level < chain.size() ? chain.get(level) : null;
         if (known != null && heard != null && heard.group() == known.group() && heard.isAfter(known)) {
-            groups.tree(groups.tree().with(groups.shared(heard)));
+            groups.tree(groups.tree().with(groups.intern(heard)));
         }
     }
 

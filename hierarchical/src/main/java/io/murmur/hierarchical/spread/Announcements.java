@@ -134,7 +134,7 @@ final class Announcements {
     /** Adds the group members that are offered an entry in this round. */
     private void addPeers(Announcement announcement, Map<Address, List<Entry>> offers) {
         Roster roster = local.roster();
-        int others = roster.places() - 1;
+        int others = roster.slots() - 1;
         int contacts = Math.min(settings.announcements().get(announcement.round), others);
         int before = sum(settings.announcements().subList(0, announcement.round));
         long seed = seed(announcement.entry, 0);
@@ -195,9 +195,9 @@ final class Announcements {
 
     /** Returns the member at an offset from this agent in the roster, or null if that slot has no live peer. */
     private @Nullable Member peer(Roster roster, long distance) {
-        int places = roster.places();
+        int places = roster.slots();
         int shift = 1 + (int) (distance % (places - 1));
-        Member peer = roster.at((roster.placeOf(local.id()) + shift) % places);
+        Member peer = roster.at((roster.slotOf(local.id()) + shift) % places);
         return peer != null && peer.status().live() && peer.id() != local.id() ? peer : null;
     }
 

@@ -28,7 +28,7 @@ final class Budget {
      */
     void waiting(int datagrams, int relayed) {
         waiting = datagrams;
-        limiter.keepForEntries(Math.min(relayed, settings.payloadsMax()));
+        limiter.reserveForEntries(Math.min(relayed, settings.payloadsMax()));
     }
 
     /**
@@ -83,6 +83,6 @@ final class Budget {
 
     /** Returns the time until the next interval. */
     long restNanos() {
-        return limiter.restNanos();
+        return limiter.remainingNanos();
     }
 }

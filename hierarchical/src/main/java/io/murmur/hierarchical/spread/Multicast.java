@@ -169,7 +169,7 @@ final class Multicast {
                 await(offer, carry);
             }
         }
-        local.observe(new SpreadEvent.Carried(datagram.sender(), carry.job().level(), entries));
+        local.observe(new SpreadEvent.JobReceived(datagram.sender(), carry.job().level(), entries));
         schedule();
     }
 
@@ -321,7 +321,7 @@ final class Multicast {
         int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.payloadsMax();
         for (int child = 0; child < children; child++) {
             int position = job.position(child);
-            if (position >= roster.places()) {
+            if (position >= roster.slots()) {
                 return;
             }
             Job share = job.share(child, children);
@@ -329,7 +329,7 @@ final class Multicast {
             if (member == null || !needs(member, group)) {
                 members(entry, hops, share);
             } else {
-                boolean last = share.position(0) >= roster.places();
+                boolean last = share.position(0) >= roster.slots();
                 SpreadMessage.Carry carry = last ? null : new SpreadMessage.Carry(0, share, 0, 0);
                 Contact to = new Contact(member.id(), member.address());
                 queue().add(new OutgoingBatch.Target(to, null, carry), entry, hops);

@@ -106,7 +106,7 @@ final class MulticastQueue {
     void acknowledge(SpreadMessage.CarryAck ack, Reply reply) {
         Bytes body = SpreadCodec.write(ack);
         if (budget.mayRespond()) {
-            reply.say(new Message.Extension(body));
+            reply.add(new Message.Extension(body));
         } else if (deferredAcks.size() < DEFERRED_ACKS_MAX) { // if it is dropped, the peer retransmits
             deferredAcks.computeIfAbsent(reply.to(), _ -> new ArrayList<>(1)).add(body);
         }

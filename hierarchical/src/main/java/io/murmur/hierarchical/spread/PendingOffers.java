@@ -103,7 +103,7 @@ final class PendingOffers {
 
     private void schedule(List<Offer> unsent, List<Offer> later) {
         long nextNanos = later.stream().mapToLong(Offer::dueNanos).min().orElse(Long.MAX_VALUE);
-        long delayNanos = unsent.isEmpty() ? Long.MAX_VALUE : local.limiter().restNanos();
+        long delayNanos = unsent.isEmpty() ? Long.MAX_VALUE : local.limiter().remainingNanos();
         open = unsent;
         open.addAll(later);
         if (open.isEmpty()) {

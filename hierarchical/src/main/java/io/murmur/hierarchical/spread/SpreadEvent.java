@@ -11,7 +11,7 @@ public sealed interface SpreadEvent extends Event.Extended {
      * @param level the level of the unit to cover
      * @param entries the number of entries to forward
      */
-    record Carried(long from, int level, int entries) implements SpreadEvent {}
+    record JobReceived(long from, int level, int entries) implements SpreadEvent {}
 
     /**
      * A job was dropped, because no attempt was acknowledged or the queue was full. Anti-entropy repairs the gap.
@@ -25,5 +25,5 @@ public sealed interface SpreadEvent extends Event.Extended {
     record Announced(int contacts, int entries) implements SpreadEvent {}
 
     /** A malformed message was rejected. */
-    record Refused(long from) implements SpreadEvent {}
+    record Rejected(long from) implements SpreadEvent {}
 }

@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.spread;
 
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import java.util.List;
 
 /**
@@ -64,8 +64,8 @@ public record SpreadSettings(
     }
 
     /** Returns the send limit per interval. */
-    public Allowance allowance(long intervalNanos) {
-        return new Allowance(datagramsMax, payloadsMax, urgentMax(true), intervalNanos);
+    public SendBudget allowance(long intervalNanos) {
+        return new SendBudget(datagramsMax, payloadsMax, urgentMax(true), intervalNanos);
     }
 
     /** Returns these settings with other send limits. */

@@ -57,7 +57,7 @@ public final class TreeDissemination implements Dissemination {
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
         SpreadMessage message = SpreadCodec.read(body);
         switch (message) {
-            case null -> local.observe(new SpreadEvent.Refused(datagram.sender()));
+            case null -> local.observe(new SpreadEvent.Rejected(datagram.sender()));
             case SpreadMessage.Carry carry -> multicast().receive(carry, datagram, reply);
             case SpreadMessage.CarryAck carried -> multicast().onAck(carried);
         }
@@ -127,7 +127,7 @@ public final class TreeDissemination implements Dissemination {
 
     /** Returns whether there is capacity for another write. */
     @Override
-    public boolean takesWrites() {
+    public boolean acceptsWrites() {
         return (multicast == null || multicast.ready()) && (announcements == null || announcements.ready());
     }
 

@@ -17,7 +17,7 @@ import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.Republisher;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
@@ -41,7 +41,7 @@ final class ChainFollower {
 
     private final AgentContext local;
     private final DecisionSettings settings;
-    private final OwnSignature own;
+    private final VoteSigner own;
     private final SignatureCheck signatures;
     private final DecisionStore store;
     private final Questions questions;
@@ -67,7 +67,7 @@ final class ChainFollower {
     ChainFollower(
             AgentContext local,
             DecisionSettings settings,
-            OwnSignature own,
+            VoteSigner own,
             SignatureCheck signatures,
             DecisionStore store,
             Questions questions,
@@ -144,9 +144,9 @@ final class ChainFollower {
         SignedEpoch current = epochs.current();
         if (current != null) {
             Chain before = openChain(
-                    epochs.started().firstEntry().getValue().founding().epoch());
+                    epochs.started().firstEntry().getValue().signedEpoch().epoch());
             before.startEpoch(current.epoch());
-            store.keepSoon(before.restore(records));
+            store.persistAsync(before.restore(records));
             startEpoch(current);
             republisher.onRestart(before);
             if (!before.successor().isZero()) {
@@ -169,9 +169,9 @@ final class ChainFollower {
         Chain now = chain;
         if (now == null) {
             now = openChain(next.epoch());
-            store.keepSoon(epochs.start(next, null));
+            store.persistAsync(epochs.start(next, null));
         } else {
-            store.keepSoon(epochs.start(next, now.certificate(now.height() - 1)));
+            store.persistAsync(epochs.start(next, now.certificate(now.height() - 1)));
             now.startEpoch(next.epoch());
         }
         questions.clearBallots();
@@ -209,7 +209,7 @@ final class ChainFollower {
                         shared,
                         this::addEvidence,
                         this::commit);
-        local.observe(new DecisionEvent.EpochBegan(
+        local.observe(new DecisionEvent.EpochStarted(
                 epoch.number(), epoch.votes(), voter != null && voter.hasVote(), wasVoter));
     }
 
@@ -224,7 +224,7 @@ final class ChainFollower {
         if (evidencePool.isPending(
                 key, now.epoch())) { // otherwise a restarted agent is seeing evidence that was already punished
             long agent = VoterDirectory.identity(key, hasher()).prefix();
-            local.observe(new DecisionEvent.Contradicted(evidence.lie(), agent));
+            local.observe(new DecisionEvent.Equivocated(evidence.kind(), agent));
         }
         onChange();
         return true;
@@ -242,7 +242,7 @@ final class ChainFollower {
         Map<String, Bytes> changes = update.changes();
         closeQuestions(certificate, now, changes);
         changes.putAll(now.trim());
-        store.keepSoon(changes);
+        store.persistAsync(changes);
         oldEntries.delete(now.recent());
         boolean isLast = certificate.block().height() == now.height() - 1;
         if (update.isRollback()) {
@@ -275,7 +275,7 @@ final class ChainFollower {
     /** Stores a question whose entry arrived after its result. */
     void onClosedQuestion(AskedQuestion asked) {
         if (chain != null) {
-            store.keepSoon(chain.add(asked));
+            store.persistAsync(chain.add(asked));
             oldEntries.closed(asked, chain.closedAt(asked.id()));
             onChange();
         }
@@ -286,7 +286,7 @@ final class ChainFollower {
         questions.stored().forEach(questions::remove);
         oldEntries.clear();
         if (isLast && voter != null) {
-            store.keepSoon(Collections.singletonMap(OpenBlock.STATE, Bytes.NONE));
+            store.persistAsync(Collections.singletonMap(OpenBlock.STATE, Bytes.NONE));
             voter.discardBlocks();
         }
     }
@@ -312,7 +312,7 @@ final class ChainFollower {
         Epoch derived = chain != null && chain.height() == block.height() ? nextEpoch.after(block) : null;
         SignedEpoch next = derived == null ? null : new SignedEpoch(derived, Bytes.NONE);
         if (next != null) {
-            store.keepSoon(epochs.learn(next));
+            store.persistAsync(epochs.learn(next));
         }
         return next;
     }

@@ -19,7 +19,7 @@ import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.DecisionCodec;
@@ -68,7 +68,7 @@ public final class Decisions {
     public Decisions(
             AgentContext local,
             DecisionSettings settings,
-            OwnSignature own,
+            VoteSigner own,
             SignatureCheck signatures,
             Bytes authority,
             DecisionStore store) {
@@ -114,7 +114,7 @@ public final class Decisions {
         try {
             while (isStale) {
                 isStale = false;
-                local.state().forEach(Scope.SWARM, this::learnt);
+                local.state().forEach(Scope.SWARM, this::onEntry);
                 Chain chain = follower.chain();
                 if (chain != null) {
                     questionIntake.reopenDropped(chain);
@@ -130,7 +130,7 @@ public final class Decisions {
         Content content = DecisionCodec.read(body, hasher());
         Voter voter = follower.voter();
         if (content == null) {
-            local.observe(new DecisionEvent.Refused(sender, DecisionEvent.Reason.MALFORMED));
+            local.observe(new DecisionEvent.Rejected(sender, DecisionEvent.Reason.MALFORMED));
         } else if (voter != null) {
             voter.receive(content, sender, reply);
         }
@@ -172,7 +172,7 @@ public final class Decisions {
     // --- entries ---------------------------------------------------------------------------------------------------
 
     /** Handles an entry that is new in the state. */
-    public void learnt(Entry entry) {
+    public void onEntry(Entry entry) {
         if (entry.scope() != Scope.SWARM || !OwnedKey.isOwned(entry.keyBytes())) {
             return;
         }
@@ -197,7 +197,7 @@ public final class Decisions {
     }
 
     private void onPassportOrRevocation(String name, Entry entry) {
-        if (passports.learnt(name, entry)) {
+        if (passports.onEntry(name, entry)) {
             follower.onChange();
         }
         if (passports.knownRevocation(entry) != null) {
@@ -206,7 +206,7 @@ public final class Decisions {
     }
 
     /** Handles another agent's entry that clock repair removed from the state. */
-    public void dropped(Entry entry) {
+    public void onDropped(Entry entry) {
         Chain chain = follower.chain();
         if (chain != null
                 && entry.scope() == Scope.SWARM
@@ -227,10 +227,10 @@ public final class Decisions {
         Chain now = follower.chain();
         Epochs epochs = follower.epochs();
         boolean isNamed = now != null && now.successor().equals(epoch.hash());
-        boolean isSignedByAuthority = found.isBy(authority, signatures, hasher());
+        boolean isSignedByAuthority = found.isSignedBy(authority, signatures, hasher());
         SignedEpoch verified = isSignedByAuthority ? found : new SignedEpoch(epoch, Bytes.NONE);
         if (isNamed || isSignedByAuthority) {
-            store.keepSoon(epochs.learn(verified));
+            store.persistAsync(epochs.learn(verified));
         }
         if (epochs.get(epoch.hash()) != null) {
             follower.publisher().onPublished(DecisionNames.epoch(epoch));
@@ -280,7 +280,7 @@ public final class Decisions {
     }
 
     /** Returns whether the quota and the rate limit allow this agent another question. */
-    public boolean hasRoom() {
+    public boolean mayAsk() {
         Chain chain = follower.chain();
         return chain != null && questionIntake.mayAsk(chain);
     }
@@ -299,7 +299,7 @@ public final class Decisions {
      * Returns the value that cancels a question when written under its key; null unless the question is open and this
      * agent is its author.
      */
-    public @Nullable Bytes withdrawal(Hash question) {
+    public @Nullable Bytes cancellation(Hash question) {
         OpenQuestion open = questions.get(question);
         return open == null || open.asked().author() != local.id() ? null : QuestionEntry.cancellation(open);
     }

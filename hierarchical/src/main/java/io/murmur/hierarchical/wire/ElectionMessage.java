@@ -90,7 +90,7 @@ public sealed interface ElectionMessage {
      * @param term the request's term
      * @param ownTerm the responder's current term, 0..{@link #TERM_MAX}
      */
-    record VoteAnswer(long group, long term, long ownTerm, boolean granted) implements ElectionMessage {}
+    record VoteResponse(long group, long term, long ownTerm, boolean granted) implements ElectionMessage {}
 
     /**
      * Asserts leadership and requests a lease.

@@ -47,7 +47,7 @@ public final class ElectionReader {
             case ElectionWriter.PRE_VOTE_RESPONSE ->
                 new ElectionMessage.PreVoteResponse(group, term, i32(), ownTerm(), flag());
             case ElectionWriter.VOTE -> new ElectionMessage.Vote(group, term, id(), slice(), stamp());
-            case ElectionWriter.VOTE_RESPONSE -> new ElectionMessage.VoteAnswer(group, term, ownTerm(), flag());
+            case ElectionWriter.VOTE_RESPONSE -> new ElectionMessage.VoteResponse(group, term, ownTerm(), flag());
             case ElectionWriter.HEARTBEAT -> heartbeat(group, term);
             case ElectionWriter.HEARTBEAT_ACK ->
                 new ElectionMessage.HeartbeatAck(group, term, positive(), stamp(), priority());

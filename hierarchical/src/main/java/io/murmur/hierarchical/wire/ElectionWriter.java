@@ -34,7 +34,7 @@ public final class ElectionWriter {
             case ElectionMessage.PreVote request -> preVote(to, request);
             case ElectionMessage.PreVoteResponse response -> preVoteResponse(to, response);
             case ElectionMessage.Vote request -> stamp(circular(to, VOTE, request), request.stamp());
-            case ElectionMessage.VoteAnswer response -> voteResponse(to, response);
+            case ElectionMessage.VoteResponse response -> voteResponse(to, response);
             case ElectionMessage.Heartbeat heartbeat -> heartbeat(to, heartbeat);
             case ElectionMessage.HeartbeatAck ack -> ack(to, ack);
             case ElectionMessage.Transfer transfer ->
@@ -76,7 +76,7 @@ public final class ElectionWriter {
         to.putLong(response.ownTerm()).put(flag(response.granted()));
     }
 
-    private static void voteResponse(ByteBuffer to, ElectionMessage.VoteAnswer response) {
+    private static void voteResponse(ByteBuffer to, ElectionMessage.VoteResponse response) {
         head(to, VOTE_RESPONSE, response).putLong(response.ownTerm()).put(flag(response.granted()));
     }
 

@@ -36,7 +36,7 @@ public final class SpreadCodec {
             case CARRIED -> new SpreadMessage.CarryAck(from.u32());
             default -> null;
         };
-        return from.isWhole() ? message : null;
+        return from.isComplete() ? message : null;
     }
 
     private static SpreadMessage.@Nullable Carry carry(RecordReader from) {

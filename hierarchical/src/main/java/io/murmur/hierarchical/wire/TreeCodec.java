@@ -80,12 +80,12 @@ public final class TreeCodec {
             case TreeMessage.Left left -> to.put((byte) LEFT).putLong(left.group());
             case TreeMessage.Discovery discovery -> discovery(to.put((byte) DISCOVERY), discovery);
             case TreeMessage.CountRequest count -> to.put((byte) COUNT_REQUEST).putInt(count.number());
-            case TreeMessage.Counted counted -> {
+            case TreeMessage.CountResponse counted -> {
                 to.put((byte) COUNT_RESPONSE).putInt(counted.number());
                 to.put((byte) counted.height()).put((byte) counted.reach());
                 TreeParts.summary(to, counted.summary());
             }
-            case TreeMessage.Pointer redirect -> {
+            case TreeMessage.CountRedirect redirect -> {
                 to.put((byte) COUNT_REDIRECT).putInt(redirect.number());
                 TreeParts.contact(to, redirect.leader());
             }
@@ -183,7 +183,7 @@ public final class TreeCodec {
         RecordReader from = new RecordReader(bytes);
         try {
             TreeMessage message = from.u8() == Family.TREE ? message(from) : null;
-            return from.isWhole() ? message : null;
+            return from.isComplete() ? message : null;
         } catch (IllegalArgumentException invalid) {
             return null; // a value's constructor rejected its fields
         }
@@ -213,9 +213,9 @@ public final class TreeCodec {
                         TreeParts.flag(from), from.u32(), TreeParts.readDescriptors(from, Descriptor.LEVEL_MAX + 1));
             case COUNT_REQUEST -> new TreeMessage.CountRequest(from.u32());
             case COUNT_RESPONSE ->
-                new TreeMessage.Counted(
+                new TreeMessage.CountResponse(
                         from.u32(), TreeParts.level(from), TreeParts.level(from), TreeParts.readSummary(from));
-            case COUNT_REDIRECT -> new TreeMessage.Pointer(from.u32(), TreeParts.readContact(from));
+            case COUNT_REDIRECT -> new TreeMessage.CountRedirect(from.u32(), TreeParts.readContact(from));
             case ADDRESS_LIST ->
                 new TreeMessage.AddressList(from.u64(), TreeParts.readContacts(from, TreeMessage.ADDRESS_LIST_MAX));
             case SEEK -> new TreeMessage.Seek(TreeParts.readContact(from), TreeParts.readZone(from));

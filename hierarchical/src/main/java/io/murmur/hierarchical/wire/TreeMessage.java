@@ -196,10 +196,10 @@ public sealed interface TreeMessage {
      * @param height the level of the top unit, as far as the sender knows
      * @param reach the level of the counted unit; the count is partial if this is below the height
      */
-    record Counted(int number, int height, int reach, Summary summary) implements TreeMessage {}
+    record CountResponse(int number, int height, int reach, Summary summary) implements TreeMessage {}
 
     /** Redirects a {@link CountRequest} to a higher leader. */
-    record Pointer(int number, Contact leader) implements TreeMessage {}
+    record CountRedirect(int number, Contact leader) implements TreeMessage {}
 
     /** Carries the addresses of a unit's members, because a unit has no roster. */
     record AddressList(long unit, List<Contact> members) implements TreeMessage {}

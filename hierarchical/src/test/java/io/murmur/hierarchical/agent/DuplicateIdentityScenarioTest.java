@@ -51,20 +51,20 @@ class DuplicateIdentityScenarioTest {
         }
 
         @Override
-        public HardState kept(long of, Configuration founding) {
+        public HardState load(long of, Configuration founding) {
             return elections.computeIfAbsent(of, fresh -> HardState.fresh(founding));
         }
 
         @Override
-        public boolean keep(long of, long term, long vote) {
-            HardState before = kept(of, Configuration.NONE);
+        public boolean persist(long of, long term, long vote) {
+            HardState before = load(of, Configuration.NONE);
             elections.put(of, new HardState(term, vote, before.configuration(), before.abstains()));
             return true;
         }
 
         @Override
-        public boolean keep(long of, Configuration configuration) {
-            HardState before = kept(of, Configuration.NONE);
+        public boolean persist(long of, Configuration configuration) {
+            HardState before = load(of, Configuration.NONE);
             elections.put(of, new HardState(before.term(), before.vote(), configuration, before.abstains()));
             return true;
         }
@@ -103,7 +103,7 @@ class DuplicateIdentityScenarioTest {
     /** Returns the size of the smallest configuration of any agent. */
     private static int votes(Swarm swarm) {
         return IntStream.range(0, AGENTS)
-                .map(i -> hierarchy(swarm, i).kept().values().stream()
+                .map(i -> hierarchy(swarm, i).hardStates().values().stream()
                         .mapToInt(kept -> kept.configuration().members().size())
                         .max()
                         .orElse(0))
@@ -142,12 +142,12 @@ class DuplicateIdentityScenarioTest {
         copy(swarm, 0);
         assertTrue(swarm.until(() -> isSilent(swarm, COPY), 3 * SECOND));
         swarm.run(3 * SECOND);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         for (int i = 0; i < 200; i++) {
             swarm.run(50 * MILLI);
             assertEquals(1, acting(swarm));
         }
-        assertFalse(swarm.chronicle().observations().stream()
+        assertFalse(swarm.history().observations().stream()
                 .anyMatch(seen -> seen.agent() == COPY
                         && seen.event() instanceof TreeEvent.Elected(int _, long _, ElectionEvent.Voted _)));
         assertFalse(isSilent(swarm, ORIGINAL));
@@ -162,7 +162,7 @@ class DuplicateIdentityScenarioTest {
         copy(swarm, 0);
         swarm.run(30 * SECOND);
         assertFalse(isSilent(swarm, COPY));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> isSilent(swarm, COPY), 15 * SECOND));
         assertFalse(acts(swarm, COPY));
         swarm.run(10 * SECOND);

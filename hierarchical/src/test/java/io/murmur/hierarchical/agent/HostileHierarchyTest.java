@@ -258,8 +258,8 @@ class HostileHierarchyTest {
         scene.assertRejects(
                 Reason.UNASKED,
                 OUTSIDER,
-                new TreeMessage.Counted(7, 1, 1, new Summary(100_000, 900, 0, 0, 0, 0, 1, false)));
-        scene.assertRejects(Reason.UNASKED, OUTSIDER, new TreeMessage.Pointer(7, contact(OUTSIDER)));
+                new TreeMessage.CountResponse(7, 1, 1, new Summary(100_000, 900, 0, 0, 0, 0, 1, false)));
+        scene.assertRejects(Reason.UNASKED, OUTSIDER, new TreeMessage.CountRedirect(7, contact(OUTSIDER)));
     }
 
     @Test
@@ -270,26 +270,26 @@ class HostileHierarchyTest {
         scene.receive(UNIT_LEADER, referral);
         assertEquals(
                 List.of(new Message.Extension(TreeCodec.write(new TreeMessage.Seek(contact(0), Zone.NONE)))),
-                scene.rig.saidTo(Swarm.address(UNIT_MEMBER)));
+                scene.rig.sentTo(Swarm.address(UNIT_MEMBER)));
     }
 
     @Test
     void aJoiningAgentFollowsOnlyTheFirstReferralOfAHop() {
         Scene scene = Scene.seeker(UNIT_LEADER);
         scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(UNIT_MEMBER))));
-        scene.rig.said();
+        scene.rig.sent();
         scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(OUTSIDER))));
-        assertEquals(List.of(), scene.rig.said());
+        assertEquals(List.of(), scene.rig.sent());
     }
 
     @Test
     void aJoiningAgentJoinsAResponderThatOffersItsOwnGroup() {
         Scene scene = Scene.seeker(UNIT_LEADER);
-        scene.rig.said();
+        scene.rig.sent();
         scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(UNIT_LEADER))));
         assertEquals(
                 List.of(Message.Join.class),
-                scene.rig.saidTo(Swarm.address(UNIT_LEADER)).stream()
+                scene.rig.sentTo(Swarm.address(UNIT_LEADER)).stream()
                         .map(Message::getClass)
                         .toList());
     }

@@ -40,7 +40,7 @@ class ElectionDiskTest {
         assertEquals(0, member.term());
         host.failing = false;
         member.receive(nowNanos, 2, request);
-        assertEquals(List.of(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true)), host.sent);
+        assertEquals(List.of(new ElectionMessage.VoteResponse(GROUP, 1, 1, true)), host.sent);
         assertEquals(List.of(List.of(1L, 2L)), host.persisted);
     }
 
@@ -50,7 +50,7 @@ class ElectionDiskTest {
         member.receive(nowNanos, 2, new ElectionMessage.Vote(GROUP, 1, 2, Slice.NONE, new Stamp(0, 1)));
         host.failing = false;
         member.receive(nowNanos, 3, new ElectionMessage.Vote(GROUP, 1, 3, Slice.NONE, new Stamp(0, 1)));
-        assertEquals(List.of(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true)), host.sent);
+        assertEquals(List.of(new ElectionMessage.VoteResponse(GROUP, 1, 1, true)), host.sent);
         assertEquals(List.of(3L), host.sentTo);
     }
 
@@ -60,7 +60,7 @@ class ElectionDiskTest {
         member.receive(nowNanos, 2, heartbeat(1));
         assertEquals(2, member.leader());
         assertEquals(List.of(), host.sent);
-        assertEquals(List.of(ElectionRefusal.ABSTAINS), host.rejections());
+        assertEquals(List.of(ElectionRejection.ABSTAINS), host.rejections());
         host.failing = false;
         member.receive(nowNanos, 2, heartbeat(2));
         assertEquals(List.of(new ElectionMessage.HeartbeatAck(GROUP, 4, 2, new Stamp(0, 1), 50)), host.sent);
@@ -95,7 +95,7 @@ class ElectionDiskTest {
         winPreVote();
         host.clear();
         host.failing = true;
-        member.receive(nowNanos, 2, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
+        member.receive(nowNanos, 2, new ElectionMessage.VoteResponse(GROUP, 1, 1, true));
         assertEquals(ElectionState.LEADER, member.state());
         assertEquals(List.of(), host.sent);
         host.failing = false;
@@ -109,7 +109,7 @@ class ElectionDiskTest {
     @Test
     void aLeaderThatCannotPersistAConfigurationTransfersLeadership() {
         winPreVote();
-        member.receive(nowNanos, 2, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
+        member.receive(nowNanos, 2, new ElectionMessage.VoteResponse(GROUP, 1, 1, true));
         acknowledge();
         host.failing = true;
         member.members(nowNanos, Ids.of(1, 2, 3, 4));

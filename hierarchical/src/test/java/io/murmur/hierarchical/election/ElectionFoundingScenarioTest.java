@@ -65,8 +65,8 @@ class ElectionFoundingScenarioTest {
         group.runFor(BOUND_NANOS);
         assertTrue(next.acts());
         assertTrue(group.node(3).events.stream()
-                .filter(event -> event instanceof ElectionEvent.Asked)
-                .allMatch(event -> ((ElectionEvent.Asked) event).term() == 1));
+                .filter(event -> event instanceof ElectionEvent.BecamePreCandidate)
+                .allMatch(event -> ((ElectionEvent.BecamePreCandidate) event).term() == 1));
     }
 
     @Test

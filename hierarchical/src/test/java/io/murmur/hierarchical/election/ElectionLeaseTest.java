@@ -34,7 +34,7 @@ class ElectionLeaseTest {
         }
         host.clear();
         for (long from = 2; from <= 7; from++) {
-            leader.receive(nowNanos, from, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
+            leader.receive(nowNanos, from, new ElectionMessage.VoteResponse(GROUP, 1, 1, true));
         }
         assertEquals(ElectionState.LEADER, leader.state());
     }
@@ -58,7 +58,7 @@ class ElectionLeaseTest {
     private void assertRejects(long from, ElectionMessage message) {
         host.events.clear();
         leader.receive(nowNanos, from, message);
-        assertEquals(List.of(ElectionRefusal.UNASKED), host.rejections());
+        assertEquals(List.of(ElectionRejection.UNASKED), host.rejections());
         assertFalse(leader.acts(nowNanos));
     }
 
@@ -111,7 +111,7 @@ class ElectionLeaseTest {
         leader.receive(nowNanos, 2, new ElectionMessage.HeartbeatAck(GROUP, 1, 3, new Stamp(1, 1), 50));
         assertEquals(List.of(), host.rejections());
         leader.receive(nowNanos, 2, new ElectionMessage.HeartbeatAck(GROUP, 1, 2, new Stamp(1, 1), 50));
-        assertEquals(List.of(ElectionRefusal.UNASKED), host.rejections());
+        assertEquals(List.of(ElectionRejection.UNASKED), host.rejections());
     }
 
     private void allAcknowledge(Stamp holding) {

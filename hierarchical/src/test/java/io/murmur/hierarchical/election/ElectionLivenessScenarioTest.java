@@ -131,7 +131,7 @@ class ElectionLivenessScenarioTest {
             Node lonely = group.node(leader.id % 5 + 1);
             cutOff(group, lonely);
             group.runFor(20 * Group.SECOND);
-            assertTrue(lonely.events.stream().anyMatch(event -> event instanceof ElectionEvent.Asked));
+            assertTrue(lonely.events.stream().anyMatch(event -> event instanceof ElectionEvent.BecamePreCandidate));
             group.links().heal();
             assertEquals(leader.election().term(), lonely.election().term());
             long term = leader.election().term();
@@ -148,7 +148,7 @@ class ElectionLivenessScenarioTest {
         Node leader = group.leader().orElseThrow();
         Node ahead = group.node(leader.id % 3 + 1);
         ahead.crash();
-        ahead.persist(40, HardState.NOBODY);
+        ahead.persist(40, HardState.NO_MEMBER);
         ahead.restart();
         assertTrue(group.runUntil(group::agrees, BOUND_NANOS));
         assertTrue(group.leader().orElseThrow().election().term() > 40);

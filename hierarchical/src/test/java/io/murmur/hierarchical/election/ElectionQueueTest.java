@@ -34,7 +34,7 @@ class ElectionQueueTest {
         election.start(nowNanos);
         election.fire(nowNanos, host.token());
         answer(new ElectionMessage.PreVoteResponse(GROUP, 1, 1, 0, true));
-        answer(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
+        answer(new ElectionMessage.VoteResponse(GROUP, 1, 1, true));
         assertEquals(ElectionState.LEADER, election.state());
         requests = (int) host.sent.stream()
                 .filter(message -> message instanceof ElectionMessage.VoteRequest)

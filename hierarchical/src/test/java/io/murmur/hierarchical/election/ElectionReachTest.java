@@ -40,7 +40,7 @@ class ElectionReachTest {
         }
         host.clear();
         for (long from = 2; from <= QUORUM; from++) {
-            leader.receive(nowNanos, from, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
+            leader.receive(nowNanos, from, new ElectionMessage.VoteResponse(GROUP, 1, 1, true));
         }
         assertEquals(ElectionState.LEADER, leader.state());
         round = 1;
@@ -121,6 +121,6 @@ class ElectionReachTest {
         }
         assertFalse(group.nodes().stream()
                 .flatMap(node -> node.events.stream())
-                .anyMatch(event -> event instanceof ElectionEvent.Asked));
+                .anyMatch(event -> event instanceof ElectionEvent.BecamePreCandidate));
     }
 }

@@ -56,7 +56,7 @@ class ElectionRelayTest {
         relay.receive(nowNanos, 2, heartbeat(SLICE, round, Ids.NONE));
     }
 
-    private void assertRejects(long from, ElectionMessage message, ElectionRefusal reason) {
+    private void assertRejects(long from, ElectionMessage message, ElectionRejection reason) {
         host.clear();
         relay.receive(nowNanos, from, message);
         assertEquals(List.of(reason), host.rejections());
@@ -141,11 +141,11 @@ class ElectionRelayTest {
     @Test
     void rejectsAcksOfAnotherRoundTermOrSlice() {
         relayRound(7);
-        assertRejects(3, ack(3, 6), ElectionRefusal.UNASKED);
-        assertRejects(3, ack(4, 7), ElectionRefusal.UNASKED);
-        assertRejects(5, ack(3, 7), ElectionRefusal.UNASKED);
+        assertRejects(3, ack(3, 6), ElectionRejection.UNASKED);
+        assertRejects(3, ack(4, 7), ElectionRejection.UNASKED);
+        assertRejects(5, ack(3, 7), ElectionRejection.UNASKED);
         relayRound(8);
-        assertRejects(3, ack(3, 7), ElectionRefusal.UNASKED);
+        assertRejects(3, ack(3, 7), ElectionRejection.UNASKED);
     }
 
     @Test
@@ -159,14 +159,14 @@ class ElectionRelayTest {
 
     @Test
     void doesNotForwardARelayedMessage() {
-        assertRejects(4, heartbeat(SLICE, 7, Ids.NONE), ElectionRefusal.SECOND_HAND);
-        assertRejects(4, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, STAMP), ElectionRefusal.SECOND_HAND);
+        assertRejects(4, heartbeat(SLICE, 7, Ids.NONE), ElectionRejection.SECOND_HAND);
+        assertRejects(4, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, STAMP), ElectionRejection.SECOND_HAND);
     }
 
     @Test
     void doesNotForwardForANonMember() {
-        assertRejects(4, new ElectionMessage.Vote(GROUP, 9, 6, Slice.NONE, STAMP), ElectionRefusal.STRANGER);
-        assertRejects(6, new ElectionMessage.Vote(GROUP, 9, 6, SLICE, STAMP), ElectionRefusal.STRANGER);
+        assertRejects(4, new ElectionMessage.Vote(GROUP, 9, 6, Slice.NONE, STAMP), ElectionRejection.STRANGER);
+        assertRejects(6, new ElectionMessage.Vote(GROUP, 9, 6, SLICE, STAMP), ElectionRejection.STRANGER);
     }
 
     @Test
@@ -174,7 +174,7 @@ class ElectionRelayTest {
         relay.receive(nowNanos, 5, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, STAMP));
         assertEquals(List.of(3L, 4L, 5L), host.sentTo);
         ElectionMessage copy = new ElectionMessage.Vote(GROUP, 9, 5, Slice.NONE, STAMP);
-        assertEquals(List.of(copy, copy, new ElectionMessage.VoteAnswer(GROUP, 9, 3, false)), host.sent);
+        assertEquals(List.of(copy, copy, new ElectionMessage.VoteResponse(GROUP, 9, 3, false)), host.sent);
         host.clear();
         relay.receive(nowNanos, 5, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, new Stamp(3, 2)));
         assertEquals(List.of(5L), host.sentTo);
@@ -211,7 +211,7 @@ class ElectionRelayTest {
         Ids without4 = Ids.of(1, 2, 3, 5);
         ElectionMessage next = new ElectionMessage.Heartbeat(
                 GROUP, 3, 2, Slice.NONE, 7, SETTINGS.leaseNanos(), 2, Ids.NONE, Electorate.of(without4));
-        assertRejects(4, next, ElectionRefusal.LEADER_OUTSIDE);
+        assertRejects(4, next, ElectionRejection.LEADER_OUTSIDE);
         relay.receive(nowNanos, 5, next);
         assertEquals(without4, relay.configuration().members());
         assertFalse(relay.configuration().contains(4));

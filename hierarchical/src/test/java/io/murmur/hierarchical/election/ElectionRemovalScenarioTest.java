@@ -49,7 +49,7 @@ class ElectionRemovalScenarioTest {
                 assertTrue(group.runUntil(() -> did(out, ElectionEvent.Removed.class), 3 * Group.SECOND));
                 out.events.clear();
                 group.runFor(10 * Group.SECOND);
-                assertFalse(did(out, ElectionEvent.Asked.class), "seed " + seed);
+                assertFalse(did(out, ElectionEvent.BecamePreCandidate.class), "seed " + seed);
             }
         }
     }
@@ -89,7 +89,7 @@ class ElectionRemovalScenarioTest {
                         leader.id,
                         new ElectionMessage.Removal(Group.ID, without.term(), without.number()));
         assertFalse(did(out, ElectionEvent.Removed.class));
-        assertTrue(did(out, ElectionEvent.Refused.class));
+        assertTrue(did(out, ElectionEvent.Rejected.class));
     }
 
     /** The election retains a membership that was set while no leader could act on it. */

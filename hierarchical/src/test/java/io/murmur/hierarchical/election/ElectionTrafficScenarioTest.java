@@ -108,7 +108,7 @@ class ElectionTrafficScenarioTest {
             assertTrue(leader.acts(), "seed " + seed);
             assertFalse(group.nodes().stream()
                     .flatMap(node -> node.events.stream())
-                    .anyMatch(event -> event instanceof ElectionEvent.Asked));
+                    .anyMatch(event -> event instanceof ElectionEvent.BecamePreCandidate));
         }
     }
 

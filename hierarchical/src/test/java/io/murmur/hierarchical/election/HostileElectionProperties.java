@@ -77,7 +77,7 @@ class HostileElectionProperties {
     private Election leader() {
         Election election = candidate();
         for (long from = 2; from <= 3; from++) {
-            election.receive(nowNanos, from, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
+            election.receive(nowNanos, from, new ElectionMessage.VoteResponse(GROUP, 1, 1, true));
         }
         for (long from = 2; from <= 3; from++) {
             election.receive(nowNanos, from, new ElectionMessage.HeartbeatAck(GROUP, 1, 1, new Stamp(1, 1), 50));
@@ -129,7 +129,7 @@ class HostileElectionProperties {
         }
     }
 
-    private void assertRejects(Election election, long from, ElectionMessage message, ElectionRefusal reason) {
+    private void assertRejects(Election election, long from, ElectionMessage message, ElectionRejection reason) {
         View before = View.of(election, nowNanos);
         host.clear();
         election.receive(nowNanos, from, message);
@@ -142,7 +142,7 @@ class HostileElectionProperties {
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     void rejectsEveryMessageFromANonMember(
             @ForAll("messages") ElectionMessage message, @ForAll @LongRange(min = 6, max = 200) long outsider) {
-        ElectionRefusal reason = message.group() == GROUP ? ElectionRefusal.STRANGER : ElectionRefusal.FOREIGN_GROUP;
+        ElectionRejection reason = message.group() == GROUP ? ElectionRejection.STRANGER : ElectionRejection.FOREIGN_GROUP;
         for (Election election : inEveryState()) {
             assertRejects(election, outsider, message, reason);
             assertTrue(host.sent.stream().allMatch(response -> response instanceof ElectionMessage.Removal));
@@ -168,21 +168,21 @@ class HostileElectionProperties {
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     void rejectsUnsolicitedResponses(@ForAll @LongRange(min = 2, max = 5) long from, @ForAll int attempt) {
         ElectionMessage preVoteResponse = new ElectionMessage.PreVoteResponse(GROUP, 9, attempt, 9, true);
-        ElectionMessage voteResponse = new ElectionMessage.VoteAnswer(GROUP, 9, 9, true);
+        ElectionMessage voteResponse = new ElectionMessage.VoteResponse(GROUP, 9, 9, true);
         ElectionMessage ack = new ElectionMessage.HeartbeatAck(GROUP, 9, 99, FOUNDED, 100);
         for (Election election : inEveryState()) {
-            assertRejects(election, from, preVoteResponse, ElectionRefusal.UNASKED);
-            assertRejects(election, from, voteResponse, ElectionRefusal.UNASKED);
-            assertRejects(election, from, ack, ElectionRefusal.UNASKED);
+            assertRejects(election, from, preVoteResponse, ElectionRejection.UNASKED);
+            assertRejects(election, from, voteResponse, ElectionRejection.UNASKED);
+            assertRejects(election, from, ack, ElectionRejection.UNASKED);
         }
     }
 
     @Example
     void rejectsResponsesToAnotherAttemptOrTerm() {
         assertRejects(
-                preCandidate(), 2, new ElectionMessage.PreVoteResponse(GROUP, 1, 0, 0, true), ElectionRefusal.UNASKED);
-        assertRejects(candidate(), 2, new ElectionMessage.VoteAnswer(GROUP, 2, 1, true), ElectionRefusal.UNASKED);
-        assertRejects(leader(), 6, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true), ElectionRefusal.STRANGER);
+                preCandidate(), 2, new ElectionMessage.PreVoteResponse(GROUP, 1, 0, 0, true), ElectionRejection.UNASKED);
+        assertRejects(candidate(), 2, new ElectionMessage.VoteResponse(GROUP, 2, 1, true), ElectionRejection.UNASKED);
+        assertRejects(leader(), 6, new ElectionMessage.VoteResponse(GROUP, 1, 1, true), ElectionRejection.STRANGER);
     }
 
     /** Covers the extremes of every field's range. */
@@ -203,46 +203,46 @@ class HostileElectionProperties {
 
     @Example
     void rejectsAMessageWithItsOwnIdAsSender() {
-        assertRejects(follower(), 1, heartbeat(1, 9, 1, LEASE), ElectionRefusal.STRANGER);
+        assertRejects(follower(), 1, heartbeat(1, 9, 1, LEASE), ElectionRejection.STRANGER);
     }
 
     @Example
     void aFollowerUnderALeaseDeniesOtherCandidates() {
         Election election = follower();
         Stamp later = new Stamp(3, 1);
-        assertRejects(election, 4, vote(4, 9, later), ElectionRefusal.LEASE);
-        assertRejects(election, 4, preVote(4, 4, later, 100), ElectionRefusal.LEASE);
+        assertRejects(election, 4, vote(4, 9, later), ElectionRejection.LEASE);
+        assertRejects(election, 4, preVote(4, 4, later, 100), ElectionRejection.LEASE);
         nowNanos += LEASE;
-        assertRejects(election, 4, vote(4, 9, FOUNDED), ElectionRefusal.STALE_CONFIGURATION);
-        assertRejects(election, 4, vote(4, 2, later), ElectionRefusal.STALE_TERM);
-        assertRejects(election, 4, vote(4, 3, later), ElectionRefusal.SECOND_LEADER);
+        assertRejects(election, 4, vote(4, 9, FOUNDED), ElectionRejection.STALE_CONFIGURATION);
+        assertRejects(election, 4, vote(4, 2, later), ElectionRejection.STALE_TERM);
+        assertRejects(election, 4, vote(4, 3, later), ElectionRejection.SECOND_LEADER);
         election.receive(nowNanos, 4, vote(4, 4, later));
-        assertRejects(election, 5, vote(5, 4, later), ElectionRefusal.VOTED);
+        assertRejects(election, 5, vote(5, 4, later), ElectionRejection.VOTED);
     }
 
     @Example
     void aFollowerFollowsOneLeaderInATermAndOnlyForward() {
         Election election = follower();
-        assertRejects(election, 4, heartbeat(4, 3, 8, LEASE), ElectionRefusal.SECOND_LEADER);
-        assertRejects(election, 2, heartbeat(2, 2, 8, LEASE), ElectionRefusal.STALE_TERM);
-        assertRejects(election, 2, heartbeat(2, 3, 6, LEASE), ElectionRefusal.STALE_ROUND);
-        assertRejects(election, 2, heartbeat(2, 3, 8, LEASE + 1), ElectionRefusal.LEASE_TOO_LONG);
+        assertRejects(election, 4, heartbeat(4, 3, 8, LEASE), ElectionRejection.SECOND_LEADER);
+        assertRejects(election, 2, heartbeat(2, 2, 8, LEASE), ElectionRejection.STALE_TERM);
+        assertRejects(election, 2, heartbeat(2, 3, 6, LEASE), ElectionRejection.STALE_ROUND);
+        assertRejects(election, 2, heartbeat(2, 3, 8, LEASE + 1), ElectionRejection.LEASE_TOO_LONG);
         ElectionMessage outside = new ElectionMessage.Heartbeat(
                 GROUP, 4, 2, Slice.NONE, 1, LEASE, 2, Ids.NONE, Electorate.of(Ids.of(1, 3, 4, 5)));
-        assertRejects(election, 2, outside, ElectionRefusal.LEADER_OUTSIDE);
-        assertRejects(election, 4, transfer(4, 3, 4), ElectionRefusal.NOT_THE_LEADER);
-        assertRejects(election, 2, transfer(2, 2, 4), ElectionRefusal.STALE_TERM);
+        assertRejects(election, 2, outside, ElectionRejection.LEADER_OUTSIDE);
+        assertRejects(election, 4, transfer(4, 3, 4), ElectionRejection.NOT_THE_LEADER);
+        assertRejects(election, 2, transfer(2, 2, 4), ElectionRejection.STALE_TERM);
         election.receive(nowNanos, 2, transfer(2, 3, 4));
-        assertRejects(election, 2, heartbeat(2, 3, 9, LEASE), ElectionRefusal.STALE_TERM);
+        assertRejects(election, 2, heartbeat(2, 3, 9, LEASE), ElectionRejection.STALE_TERM);
     }
 
     @Example
     void aLeaderWithALeaseIsNotDeposed() {
         Election election = leader();
         assertTrue(election.acts(nowNanos));
-        assertRejects(election, 4, vote(4, 9, new Stamp(8, 1)), ElectionRefusal.LEASE);
-        assertRejects(election, 4, heartbeat(4, 1, 8, LEASE), ElectionRefusal.SECOND_LEADER);
-        assertRejects(election, 4, transfer(4, 1, 4), ElectionRefusal.NOT_THE_LEADER);
+        assertRejects(election, 4, vote(4, 9, new Stamp(8, 1)), ElectionRejection.LEASE);
+        assertRejects(election, 4, heartbeat(4, 1, 8, LEASE), ElectionRejection.SECOND_LEADER);
+        assertRejects(election, 4, transfer(4, 1, 4), ElectionRejection.NOT_THE_LEADER);
     }
 
     @Example
@@ -252,13 +252,13 @@ class HostileElectionProperties {
                 new Election(GROUP, 1, 50, ElectionSettings.lan(), HardState.lost(founding), new SeededRandom(1), host);
         election.start(nowNanos);
         nowNanos += 2 * LEASE;
-        assertRejects(election, 2, vote(2, 9, FOUNDED), ElectionRefusal.ABSTAINS);
+        assertRejects(election, 2, vote(2, 9, FOUNDED), ElectionRejection.ABSTAINS);
     }
 
     @Example
     void theLowerPriorityYieldsInConcurrentPreVotes() {
         Election election = preCandidate();
-        assertRejects(election, 4, preVote(4, 1, FOUNDED, 10), ElectionRefusal.OUTRANKED);
+        assertRejects(election, 4, preVote(4, 1, FOUNDED, 10), ElectionRejection.OUTRANKED);
         election.receive(nowNanos, 4, preVote(4, 1, FOUNDED, 90));
         assertEquals(ElectionState.FOLLOWER, election.state());
     }

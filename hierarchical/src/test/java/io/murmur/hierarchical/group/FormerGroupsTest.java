@@ -36,7 +36,7 @@ class FormerGroupsTest {
     void doesNotRecogniseOtherAgentsOrGroups() {
         assertFalse(former.wasVoterOrLeader(GROUP, UNKNOWN));
         assertFalse(former.wasVoterOrLeader(GROUP + 1, LEADER));
-        assertFalse(former.wasVoterOrLeader(GROUP + 1, HardState.NOBODY));
+        assertFalse(former.wasVoterOrLeader(GROUP + 1, HardState.NO_MEMBER));
     }
 
     @Test

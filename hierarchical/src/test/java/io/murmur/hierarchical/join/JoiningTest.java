@@ -44,14 +44,14 @@ class JoiningTest {
     @Test
     void aJoiningAgentFallsBackToTheOtherReferredContacts() {
         Scene scene = Scene.seeker(UNIT_LEADER);
-        scene.rig.said();
-        while (scene.rig.said().isEmpty()) {
+        scene.rig.sent();
+        while (scene.rig.sent().isEmpty()) {
             scene.rig.run(MILLI);
         }
         scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(UNIT_LEADER), contact(UNIT_MEMBER))));
         assertEquals(
                 List.of(Message.Join.class),
-                classes(scene.rig.saidTo(Swarm.address(UNIT_LEADER))),
+                classes(scene.rig.sentTo(Swarm.address(UNIT_LEADER))),
                 "the responder is near");
         assertEquals(Set.of(Swarm.address(UNIT_LEADER), Swarm.address(UNIT_MEMBER)), joinTargets(scene, 20));
     }
@@ -121,6 +121,6 @@ class JoiningTest {
 
     private static void respond(Scene scene, long group) {
         Message known = new Message.Known(Swarm.member(UNIT_LEADER));
-        scene.rig.hear(UNIT_LEADER, Datagram.from(id(UNIT_LEADER), known).withGroup(group, Scope.GROUP));
+        scene.rig.receive(UNIT_LEADER, Datagram.from(id(UNIT_LEADER), known).withGroup(group, Scope.GROUP));
     }
 }

@@ -40,7 +40,7 @@ class DescriptorFetchTest {
 
     DescriptorFetchTest() {
         TreeMessage.Index index = new TreeMessage.Index(1, UNIT, List.of(HELD.fingerprint(), LISTED.fingerprint()));
-        sync.onIndex(index, Swarm.member(1).id(), new Reply().begin(bench.local, Swarm.address(1), Scope.GROUP));
+        sync.onIndex(index, Swarm.member(1).id(), new Reply().reset(bench.local, Swarm.address(1), Scope.GROUP));
         bench.host.takeEvents();
     }
 
@@ -64,7 +64,7 @@ class DescriptorFetchTest {
         Directory before = directory();
         listed(OUTSIDER, groups);
         assertEquals(
-                List.of(new TreeEvent.Refused(OUTSIDER, TreeEvent.Reason.NOT_THE_LEADER)), bench.host.takeEvents());
+                List.of(new TreeEvent.Rejected(OUTSIDER, TreeEvent.Reason.NOT_THE_LEADER)), bench.host.takeEvents());
         assertEquals(before.digest(), directory().digest());
         assertNull(directory().find(LISTED.group()));
     }

@@ -155,7 +155,7 @@ class ReshapeOrdersTest {
     }
 
     private void sendsAs(int index, long group) {
-        scene.rig.said();
-        scene.rig.hear(index, Datagram.from(id(index), new Message.Digest(1)).withGroup(group, Scope.GROUP));
+        scene.rig.sent();
+        scene.rig.receive(index, Datagram.from(id(index), new Message.Digest(1)).withGroup(group, Scope.GROUP));
     }
 }

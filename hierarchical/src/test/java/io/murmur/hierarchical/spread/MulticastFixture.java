@@ -33,7 +33,7 @@ final class MulticastFixture {
     static final int TIMER = Timer.EXTENSION + 1;
     static final long INTERVAL_NANOS = 200 * Swarm.MILLI;
     /** The start of an interval. */
-    static final long BEGINNING_NANOS = Swarm.BEGINNING_NANOS;
+    static final long BEGINNING_NANOS = Swarm.START_NANOS;
 
     final RecordingHost host = new RecordingHost();
     final SpreadSettings settings = SpreadSettings.lan();

@@ -56,7 +56,7 @@ class MulticastTest {
                 .encoded();
         DatagramReader reader = new DatagramReader(Tools.decoder(new Hasher()));
         reader.read(bytes.toArray(), 0, bytes.length());
-        Reply reply = new Reply().begin(stage.local, Swarm.address(from), Scope.SWARM);
+        Reply reply = new Reply().reset(stage.local, Swarm.address(from), Scope.SWARM);
         multicast.receive(carry, reader, reply);
         reply.flush();
     }

@@ -45,9 +45,9 @@ public final class Group {
         /** Returns the rate of a member's clock, 1 for real time. */
         double rate(long id);
 
-        /** Returns the initial candidate that a member was given, or {@link HardState#NOBODY}. */
+        /** Returns the initial candidate that a member was given, or {@link HardState#NO_MEMBER}. */
         default long first(long id) {
-            return HardState.NOBODY;
+            return HardState.NO_MEMBER;
         }
 
         /** Equal priorities and accurate clocks. */

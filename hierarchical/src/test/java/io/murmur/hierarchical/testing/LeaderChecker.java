@@ -56,7 +56,7 @@ public final class LeaderChecker {
         if (event instanceof ElectionEvent.BecameLeader won) {
             Long before = leaders.putIfAbsent(won.term(), node.id);
             require(before == null || before == node.id, "term " + won.term() + " has " + before + " and " + node.id);
-        } else if (event instanceof ElectionEvent.LeaseBegan) {
+        } else if (event instanceof ElectionEvent.LeaseAcquired) {
             begun++;
         }
     }
@@ -88,7 +88,7 @@ public final class LeaderChecker {
 
     void keeps(Node node, HardState before, long term, long vote) {
         require(term >= before.term(), node.id + " went back to term " + term);
-        boolean again = term == before.term() && before.vote() != HardState.NOBODY && vote != before.vote();
+        boolean again = term == before.term() && before.vote() != HardState.NO_MEMBER && vote != before.vote();
         require(!again, node.id + " voted twice in term " + term);
         votes.put(new Ballot(node.id, term), vote);
     }
@@ -128,7 +128,7 @@ public final class LeaderChecker {
 
     void sends(Node node, ElectionMessage message, long to) {
         switch (message) {
-            case ElectionMessage.VoteAnswer response -> {
+            case ElectionMessage.VoteResponse response -> {
                 Long kept = votes.get(new Ballot(node.id, response.term()));
                 require(!response.granted() || (kept != null && kept == to), "a vote was sent before it was persisted");
             }

@@ -3,7 +3,7 @@ package io.murmur.hierarchical.testing;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.election.ElectionHost;
-import io.murmur.hierarchical.election.ElectionRefusal;
+import io.murmur.hierarchical.election.ElectionRejection;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +63,10 @@ public final class RecordingElectionHost implements ElectionHost {
     }
 
     /** Returns the rejection reasons since the last {@link #clear}. */
-    public List<ElectionRefusal> rejections() {
+    public List<ElectionRejection> rejections() {
         return events.stream()
-                .filter(event -> event instanceof ElectionEvent.Refused)
-                .map(event -> ((ElectionEvent.Refused) event).reason())
+                .filter(event -> event instanceof ElectionEvent.Rejected)
+                .map(event -> ((ElectionEvent.Rejected) event).reason())
                 .toList();
     }
 }

@@ -161,12 +161,12 @@ public final class Scene {
 
     /** Returns the hard state of the agent's elections, by group. */
     public Map<Long, HardState> kept() {
-        return hierarchy[0].kept();
+        return hierarchy[0].hardStates();
     }
 
     /** Returns the tree messages that the agent sent to another. */
     public List<TreeMessage> sentTo(int index) {
-        return rig.saidTo(Swarm.address(index)).stream()
+        return rig.sentTo(Swarm.address(index)).stream()
                 .filter(Message.Extension.class::isInstance)
                 .map(message -> TreeCodec.read(((Message.Extension) message).body()))
                 .filter(Objects::nonNull)
@@ -179,18 +179,18 @@ public final class Scene {
     }
 
     private void receive(int from, Bytes body) {
-        rig.hear(from, Datagram.from(id(from), new Message.Extension(body)).withGroup(group(0), Scope.GROUP));
+        rig.receive(from, Datagram.from(id(from), new Message.Extension(body)).withGroup(group(0), Scope.GROUP));
     }
 
     /** Asserts that a message is rejected for this reason, and has no other effect. */
     public void assertRejects(TreeEvent.Reason reason, int from, Bytes body) {
         Snapshot before = snapshot();
-        rig.said();
+        rig.sent();
         rig.events(TreeEvent.class);
         receive(from, body);
-        assertEquals(List.of(new TreeEvent.Refused(id(from), reason)), rig.events(TreeEvent.class));
+        assertEquals(List.of(new TreeEvent.Rejected(id(from), reason)), rig.events(TreeEvent.class));
         assertEquals(before, snapshot());
-        assertEquals(List.of(), rig.said());
+        assertEquals(List.of(), rig.sent());
     }
 
     public void assertRejects(TreeEvent.Reason reason, int from, TreeMessage message) {

@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.testing;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.HybridClock;
@@ -26,11 +26,11 @@ public final class TestContext {
                 host,
                 Tools.plain(entry -> true),
                 new SeededRandom(seed),
-                new Allowance(100, 200 * Swarm.MILLI),
+                new SendBudget(100, 200 * Swarm.MILLI),
                 roster,
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 10_000));
-        local.now(Swarm.BEGINNING_NANOS);
+        local.now(Swarm.START_NANOS);
     }
 
     public void pass(long nanos) {

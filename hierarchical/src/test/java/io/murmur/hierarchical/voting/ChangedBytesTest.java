@@ -26,7 +26,7 @@ import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Evidence;
-import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.EquivocationProof;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -152,11 +152,11 @@ class ChangedBytesTest {
         Bytes good =
                 new DecisionProof(trail, KEY, question.encode(), new Certificate(block(5), 0, precommits)).encode();
         CertificateCheck check = new CertificateCheck(TestKey::verify, hasher);
-        assertInstanceOf(CertificateCheck.Finding.Accepted.class, check.check(good, AUTHORITY.publicKey()));
+        assertInstanceOf(CertificateCheck.Verification.Accepted.class, check.check(good, AUTHORITY.publicKey()));
         for (int change = 0; change < CHANGES; change++) {
             Bytes bad = Bytes.of(changed(good.toArray()));
             if (!bad.equals(good)) {
-                assertInstanceOf(CertificateCheck.Finding.Refused.class, check.check(bad, AUTHORITY.publicKey()));
+                assertInstanceOf(CertificateCheck.Verification.Rejected.class, check.check(bad, AUTHORITY.publicKey()));
             }
         }
     }
@@ -171,15 +171,15 @@ class ChangedBytesTest {
                 new Content.OfAgreement(0, vote(3, 1, Phase.PREVOTE, block(2)))));
         for (Evidence evidence : equivocations) {
             assertNotNull(evidence);
-            Bytes good = new ProvenLie(trail, evidence).encode();
-            ProvenLie read = ProvenLie.read(good, hasher);
+            Bytes good = new EquivocationProof(trail, evidence).encode();
+            EquivocationProof read = EquivocationProof.read(good, hasher);
             assertNotNull(read);
-            assertNull(read.refusal(AUTHORITY.publicKey(), TestKey::verify, hasher));
+            assertNull(read.verify(AUTHORITY.publicKey(), TestKey::verify, hasher));
             assertEquals(evidence, read.evidence());
             for (int change = 0; change < CHANGES / equivocations.size(); change++) {
                 Bytes bytes = Bytes.of(changed(good.toArray()));
-                ProvenLie bad = bytes.equals(good) ? null : ProvenLie.read(bytes, hasher);
-                assertTrue(bad == null || bad.refusal(AUTHORITY.publicKey(), TestKey::verify, hasher) != null);
+                EquivocationProof bad = bytes.equals(good) ? null : EquivocationProof.read(bytes, hasher);
+                assertTrue(bad == null || bad.verify(AUTHORITY.publicKey(), TestKey::verify, hasher) != null);
             }
         }
     }

@@ -24,7 +24,7 @@ class ClockRepairScenarioTest {
 
     @BeforeEach
     void exchangeTimes() {
-        swarm.swarm().tellTime();
+        swarm.swarm().sendTimestamps();
         swarm.run(5);
     }
 
@@ -67,7 +67,7 @@ class ClockRepairScenarioTest {
 
         assertTrue(swarm.decide(question, 20));
         assertEquals(QuestionOutcome.DECIDED, swarm.result(0, question).outcome());
-        assertTrue(swarm.disk(0).kept().keySet().stream().noneMatch(name -> name.startsWith("dropped/")));
+        assertTrue(swarm.disk(0).readAll().keySet().stream().noneMatch(name -> name.startsWith("dropped/")));
     }
 
     @Test

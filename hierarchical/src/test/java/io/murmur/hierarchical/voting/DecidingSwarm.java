@@ -22,7 +22,7 @@ import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.Nominee;
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
@@ -137,7 +137,7 @@ final class DecidingSwarm {
     record Backup(int index, State state, Map<String, Bytes> decisions) {}
 
     Backup backup(int index) {
-        return new Backup(index, swarm.agent(index).state(), disk(index).kept());
+        return new Backup(index, swarm.agent(index).state(), disk(index).readAll());
     }
 
     /** Restarts an agent from a backup. */
@@ -158,12 +158,12 @@ final class DecidingSwarm {
 
     /** Returns the epoch that the first agent is in. */
     Epoch epoch() {
-        return Objects.requireNonNull(decisions(0).view().founding()).epoch();
+        return Objects.requireNonNull(decisions(0).view().currentEpoch()).epoch();
     }
 
     /** Returns the number of the epoch that an agent is in, or -1. */
     int epoch(int index) {
-        SignedEpoch signedEpoch = decisions(index).view().founding();
+        SignedEpoch signedEpoch = decisions(index).view().currentEpoch();
         return signedEpoch == null ? -1 : signedEpoch.epoch().number();
     }
 
@@ -206,7 +206,7 @@ final class DecidingSwarm {
     private Extension extension(AgentContext local) {
         contexts.put(local.id(), local);
         Bytes key = Objects.requireNonNull(keys.get(local.id()));
-        OwnSignature own = new OwnSignature() {
+        VoteSigner own = new VoteSigner() {
             @Override
             public Bytes publicKey() {
                 return key;
@@ -239,7 +239,7 @@ final class DecidingSwarm {
                         shape.orphanNanos(),
                         shape.nearNanos(),
                         shape.forgetNanos(),
-                        shape.tellings(),
+                        shape.ordersMax(),
                         shape.relays()),
                 usual.priority(),
                 usual.intervalNanos());
@@ -266,12 +266,12 @@ final class DecidingSwarm {
         }
 
         @Override
-        public Map<String, Bytes> kept() {
+        public Map<String, Bytes> readAll() {
             return Map.copyOf(records);
         }
 
         @Override
-        public boolean keep(Map<String, Bytes> changes) {
+        public boolean persist(Map<String, Bytes> changes) {
             boolean isDurable = speed == Speed.FAST || (speed == Speed.SLOW && changes.equals(asked));
             asked = changes;
             if (!isDurable) {
@@ -387,7 +387,7 @@ final class DecidingSwarm {
     void cancel(int index, String text) {
         Entry entry = Objects.requireNonNull(asked.get(text));
         Hash id = Question.id(entry.keyBytes(), Bytes.of(entry.value()), hasher);
-        write(index, entry.keyBytes(), Objects.requireNonNull(decisions(index).withdrawal(id)));
+        write(index, entry.keyBytes(), Objects.requireNonNull(decisions(index).cancellation(id)));
     }
 
     /** Adds blocks, each with {@code each} questions that expire immediately. */
@@ -417,7 +417,7 @@ final class DecidingSwarm {
 
     /** Returns the heights of all blocks in which any agent has ever seen a result of a question. */
     List<Long> heights(Hash question) {
-        return swarm.chronicle()
+        return swarm.history()
                 .events(DecisionEvent.Decided.class)
                 .filter(decided -> decided.result().question().equals(question))
                 .map(DecisionEvent.Decided::height)

@@ -108,7 +108,7 @@ class DecisionsScenarioTest {
             assertTrue(swarm.decide(question, 5));
         }
         List<DecisionEvent.RoundFailed> failed = swarm.swarm()
-                .chronicle()
+                .history()
                 .events(DecisionEvent.RoundFailed.class)
                 .toList();
         assertEquals(isOneGone, !failed.isEmpty(), failed::toString);
@@ -161,7 +161,7 @@ class DecisionsScenarioTest {
         for (int voter = 0; voter < 7; voter++) {
             assertFalse(swarm.knows(voter, question));
         }
-        swarm.swarm().network().whole();
+        swarm.swarm().network().heal();
         assertTrue(swarm.decide(question, 60));
     }
 

@@ -15,7 +15,7 @@ import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.Standing;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.protocol.merkle.Hash;
@@ -112,7 +112,7 @@ class EpochFaultsTest {
         int publisher =
                 IntStream.range(0, 4).filter(swarm::hasCertificate).findFirst().orElseThrow();
         swarm.write(publisher, DecisionNames.CERTIFICATE + 0, junk);
-        swarm.swarm().network().whole();
+        swarm.swarm().network().heal();
         assertTrue(swarm.decide(question, 60));
     }
 
@@ -121,8 +121,8 @@ class EpochFaultsTest {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 4);
         bar(swarm, 6, 7);
         for (int agent = 0; agent < 7; agent++) {
-            for (BegunEpoch started : swarm.decisions(0).view().epochs().values()) {
-                swarm.delete(agent, DecisionNames.epoch(started.founding().epoch()));
+            for (StartedEpoch started : swarm.decisions(0).view().epochs().values()) {
+                swarm.delete(agent, DecisionNames.epoch(started.signedEpoch().epoch()));
             }
             for (long height = 0; height < 3; height++) {
                 swarm.delete(agent, DecisionNames.CERTIFICATE + height);

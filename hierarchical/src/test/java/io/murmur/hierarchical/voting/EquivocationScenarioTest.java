@@ -14,7 +14,7 @@ import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Evidence;
-import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.EquivocationProof;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.testing.Swarm;
@@ -125,12 +125,12 @@ class EquivocationScenarioTest {
         EpochTrail read = EpochTrail.read(trail.encode(), hasher);
         assertEquals(trail, read);
         CertificateCheck check = new CertificateCheck(swarm.signatures(), hasher);
-        assertNull(check.refusal(trail, DecidingSwarm.AUTHORITY));
+        assertNull(check.verify(trail, DecidingSwarm.AUTHORITY));
 
         Evidence evidence = Objects.requireNonNull(view.evidence().get(DecidingSwarm.key(BYZANTINE)));
-        ProvenLie proof = new ProvenLie(Objects.requireNonNull(view.trail(0)), evidence);
-        assertNull(proof.refusal(DecidingSwarm.AUTHORITY, swarm.signatures(), hasher));
+        EquivocationProof proof = new EquivocationProof(Objects.requireNonNull(view.trail(0)), evidence);
+        assertNull(proof.verify(DecidingSwarm.AUTHORITY, swarm.signatures(), hasher));
         assertEquals(DecidingSwarm.key(BYZANTINE), proof.key());
-        assertEquals(proof, ProvenLie.read(proof.encode(), hasher));
+        assertEquals(proof, EquivocationProof.read(proof.encode(), hasher));
     }
 }

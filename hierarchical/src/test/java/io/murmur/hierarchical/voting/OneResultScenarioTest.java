@@ -99,7 +99,7 @@ class OneResultScenarioTest {
         assertEquals(
                 height, Collections.max(swarm.decisions(0).view().certificates().keySet()));
         assertEquals(List.of(), swarm.decisions(0).view().open());
-        assertTrue(swarm.disk(0).kept().size() <= 2 * 70 + 20, "the disk is bounded");
+        assertTrue(swarm.disk(0).readAll().size() <= 2 * 70 + 20, "the disk is bounded");
     }
 
     /**
@@ -128,7 +128,7 @@ class OneResultScenarioTest {
         swarm.answer(other, ACCEPT, 0, 1, 2);
         swarm.run(5);
         assertEquals(REJECT, swarm.result(0, question).choice());
-        swarm.swarm().network().whole();
+        swarm.swarm().network().heal();
         swarm.run(60);
         swarm.join();
         swarm.run(20);
@@ -194,7 +194,7 @@ class OneResultScenarioTest {
         Hash question = accepted(swarm, swarm.askWithoutOrigin(1, "roll out v2", 30), 0);
         swarm.swarm().crash(1);
         swarm.fill(0, 15, 7);
-        Map<String, Bytes> earlier = new HashMap<>(swarm.disk(0).kept());
+        Map<String, Bytes> earlier = new HashMap<>(swarm.disk(0).readAll());
         earlier.remove("horizon");
         earlier.replaceAll((name, bytes) -> name.startsWith("closed/") ? Bytes.of(new byte[1]) : bytes);
 

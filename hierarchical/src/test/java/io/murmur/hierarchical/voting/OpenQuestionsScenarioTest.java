@@ -116,7 +116,7 @@ class OpenQuestionsScenarioTest {
         swarm.cancel(0, "without a quorum");
         swarm.run(60);
 
-        swarm.swarm().network().whole();
+        swarm.swarm().network().heal();
 
         assertTrue(swarm.decide(question, 60));
         assertEquals(QuestionOutcome.CANCELLED, swarm.result(3, question).outcome());
@@ -135,7 +135,7 @@ class OpenQuestionsScenarioTest {
         swarm.delete(0, DecisionNames.QUESTION + "deleted");
         swarm.run(1);
 
-        swarm.swarm().network().whole();
+        swarm.swarm().network().heal();
         swarm.run(60);
 
         assertEquals(isSeen, swarm.knows(3, question));
@@ -149,7 +149,7 @@ class OpenQuestionsScenarioTest {
         swarm.run(1);
         IntStream.range(0, 4).forEach(agent -> swarm.swarm().clock(agent, 3_600 * Swarm.SECOND));
         assertAccepted(swarm, early, 0, 1, 2, 3);
-        swarm.swarm().tellTime();
+        swarm.swarm().sendTimestamps();
         IntStream.range(0, 4).forEach(agent -> swarm.swarm().clock(agent, 0));
         swarm.run(60);
 
@@ -178,18 +178,18 @@ class OpenQuestionsScenarioTest {
         DecidingSwarm swarm = new DecidingSwarm(7, 1, 9);
         for (int agent = 1; agent < 5; agent++) {
             for (int i = 0; i < 250; i++) {
-                assertTrue(swarm.decisions(agent).hasRoom());
+                assertTrue(swarm.decisions(agent).mayAsk());
                 swarm.ask(agent, "noise " + agent + " " + i, 3_600);
             }
-            assertFalse(swarm.decisions(agent).hasRoom());
+            assertFalse(swarm.decisions(agent).mayAsk());
             swarm.run(3);
         }
         assertEquals(1_000, swarm.decisions(0).view().open().size());
 
-        assertTrue(swarm.decisions(5).hasRoom(), "for the first question of an agent");
+        assertTrue(swarm.decisions(5).mayAsk(), "for the first question of an agent");
         swarm.ask(5, "first", 3_600);
-        assertFalse(swarm.decisions(5).hasRoom());
-        assertTrue(swarm.decisions(0).hasRoom());
+        assertFalse(swarm.decisions(5).mayAsk());
+        assertTrue(swarm.decisions(0).mayAsk());
         assertAccepted(swarm, swarm.ask(0, "roll out v2", 600), 0);
     }
 
@@ -198,7 +198,7 @@ class OpenQuestionsScenarioTest {
         DecidingSwarm swarm = new DecidingSwarm(2, 1, 10, 0, SHORT_MEMORY);
         int asked = 0;
         for (int step = 0; step < 1_000; step++) {
-            if (swarm.decisions(1).hasRoom()) {
+            if (swarm.decisions(1).mayAsk()) {
                 swarm.ask(1, "noise " + asked++, 0.001);
             }
             swarm.run(0.02);

@@ -1,12 +1,12 @@
 package io.murmur.hierarchical.voting;
 
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /** An Ed25519 key pair derived from a number. */
-public final class TestKey implements OwnSignature {
+public final class TestKey implements VoteSigner {
     private final byte[] secret = new byte[Ed25519.SECRET_KEY_SIZE];
     private final byte[] open = new byte[Ed25519.PUBLIC_KEY_SIZE];
 

@@ -96,7 +96,7 @@ class VoterFaultsTest {
         IntStream.range(0, 3)
                 .filter(voter -> !publishers.contains(voter))
                 .forEach(voter -> swarm.swarm().resume(voter, 1, 3));
-        swarm.swarm().network().whole();
+        swarm.swarm().network().heal();
         assertTrue(swarm.decide(question, 60));
     }
 

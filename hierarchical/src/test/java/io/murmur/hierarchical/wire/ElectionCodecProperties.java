@@ -84,7 +84,7 @@ class ElectionCodecProperties {
         assertEquals(new DecodeResult.Rejected(DecodeError.KIND), read(changed(ack, 1, 0)));
         assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(ack, 10, 0x80)));
         assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(ack, 34, 101)));
-        ElectionMessage response = new ElectionMessage.VoteAnswer(1, 2, 3, true);
+        ElectionMessage response = new ElectionMessage.VoteResponse(1, 2, 3, true);
         assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(response, 26, 2)));
     }
 

@@ -18,7 +18,7 @@ public final class ElectionMessages {
                 Combinators.combine(groups, terms(), Arbitraries.integers(), ownTerms(), flags())
                         .as(ElectionMessage.PreVoteResponse::new),
                 Combinators.combine(groups, terms(), ids, slices(), stamps()).as(ElectionMessage.Vote::new),
-                Combinators.combine(groups, terms(), ownTerms(), flags()).as(ElectionMessage.VoteAnswer::new),
+                Combinators.combine(groups, terms(), ownTerms(), flags()).as(ElectionMessage.VoteResponse::new),
                 heartbeats(groups, ids),
                 Combinators.combine(groups, terms(), counts(), stamps(), priorities())
                         .as(ElectionMessage.HeartbeatAck::new),

@@ -50,7 +50,7 @@ class TreeCodecProperties {
         return Arbitraries.strings()
                 .withChars('a', '\u00e9', '/')
                 .ofMaxLength(Zone.LABEL_BYTES_MAX / 2)
-                .filter(Zone::isOne)
+                .filter(Zone::isValid)
                 .map(Zone::new);
     }
 
@@ -188,7 +188,7 @@ class TreeCodecProperties {
                                 Arbitraries.integers().greaterOrEqual(0),
                                 chains())
                         .as(TreeMessage.Discovery::new),
-                Combinators.combine(Arbitraries.integers(), contacts()).as(TreeMessage.Pointer::new),
+                Combinators.combine(Arbitraries.integers(), contacts()).as(TreeMessage.CountRedirect::new),
                 Combinators.combine(ids(), contacts().list().ofMaxSize(TreeMessage.ADDRESS_LIST_MAX))
                         .as(TreeMessage.AddressList::new),
                 Combinators.combine(
@@ -198,7 +198,7 @@ class TreeCodecProperties {
                 Combinators.combine(contacts(), zones()).as(TreeMessage.Seek::new),
                 Arbitraries.integers().map(TreeMessage.CountRequest::new),
                 Combinators.combine(Arbitraries.integers(), levels(), levels(), summaries())
-                        .as(TreeMessage.Counted::new)));
+                        .as(TreeMessage.CountResponse::new)));
     }
 
     @Property(tries = 2_000, edgeCases = EdgeCasesMode.NONE)

@@ -30,7 +30,7 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
 
     @Override
     public int capacity() {
-        return swarm.places();
+        return swarm.capacity();
     }
 
     @Override
@@ -59,7 +59,7 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     public int indexOf(Member member) {
         int index = Population.indexOf(member.address());
         boolean known =
-                index >= 0 && index < swarm.places() && swarm.population().id(index) == member.id();
+                index >= 0 && index < swarm.capacity() && swarm.population().id(index) == member.id();
         return known ? index : -1;
     }
 

@@ -67,7 +67,7 @@ public final class AgentsFile implements RunListener {
 
     @Override
     public void onFinish(Swarm swarm) {
-        for (int agent = 0; agent < swarm.places(); agent++) {
+        for (int agent = 0; agent < swarm.capacity(); agent++) {
             table.row(row(swarm, agent));
         }
         table.flush();

@@ -34,7 +34,7 @@ final class GroupTree {
     static List<Group> of(Swarm swarm) {
         Map<Long, Integer> sizes = new LinkedHashMap<>();
         Map<Long, KnownTree> chains = new LinkedHashMap<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             KnownTree tree = swarm.running(index) ? tree(swarm.agent(index)) : KnownTree.NONE;
             Descriptor group = tree.unit(0);
             if (group != null) {

@@ -2,7 +2,7 @@ package io.murmur.sim.chronicle;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.engine.DatagramSink;
-import io.murmur.sim.engine.Figures;
+import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ public final class RecordingCollector implements RunListener, DatagramSink {
     }
 
     private long[] figures(Swarm swarm) {
-        Figures figures = swarm.figures();
+        SwarmCounters figures = swarm.counters();
         return new long[] {
             figures.sent(),
             figures.lost(),

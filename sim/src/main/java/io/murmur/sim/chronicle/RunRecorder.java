@@ -6,7 +6,7 @@ import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.TimingKind;
-import io.murmur.sim.run.Chronicler;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the updates of one run in its event stream and notifies the listeners. */
-public final class RunRecorder implements Chronicler {
+public final class RunRecorder implements RunObserver {
     /** The time between two points of a curve in network timing. */
     private static final long STEP_NANOS = 100_000;
 
@@ -82,7 +82,7 @@ public final class RunRecorder implements Chronicler {
         }
 
         @Override
-        public boolean followsExchanges() {
+        public boolean observesExchanges() {
             return false;
         }
 
@@ -109,7 +109,7 @@ public final class RunRecorder implements Chronicler {
     }
 
     @Override
-    public void begins(Swarm swarm) {
+    public void onStart(Swarm swarm) {
         intervalNanos = swarm.plan().settings().gossip().intervalNanos();
         stepNanos = swarm.plan().timing() == TimingKind.LOCKSTEP ? intervalNanos : STEP_NANOS;
         roundStartNanos = swarm.nowNanos();
@@ -117,7 +117,7 @@ public final class RunRecorder implements Chronicler {
     }
 
     @Override
-    public void held(Entry entry, long holders, long live) {
+    public void onSpread(Entry entry, long holders, long live) {
         Tracked tracked = updates.get(EntryId.of(entry));
         Arrivals arrivals = tracked == null ? null : tracked.arrivals;
         if (tracked == null || arrivals == null) {
@@ -135,13 +135,13 @@ public final class RunRecorder implements Chronicler {
     }
 
     @Override
-    public void passed(Swarm swarm) {
+    public void onRound(Swarm swarm) {
         roundStartNanos = swarm.nowNanos();
         listeners.forEach(listener -> listener.onRoundEnd(swarm));
     }
 
     @Override
-    public void ends(Swarm swarm) {
+    public void onFinish(Swarm swarm) {
         listeners.forEach(listener -> listener.onFinish(swarm));
     }
 }

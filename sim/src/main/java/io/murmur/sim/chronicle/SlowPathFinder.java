@@ -71,7 +71,7 @@ final class SlowPathFinder {
     }
 
     private int index(long id) {
-        for (int agent = 0; agent < swarm.places(); agent++) {
+        for (int agent = 0; agent < swarm.capacity(); agent++) {
             if (Population.id(swarm.plan().seed(), agent) == id) {
                 return agent;
             }
@@ -102,7 +102,7 @@ final class SlowPathFinder {
                     Durations.millis(Math.max(0, lifecycles.started(to) - written))));
         }
         for (Fault fault : scenario.faults()) {
-            if (fault.severs() && round(had) < fault.to() && round(got) >= fault.from()) {
+            if (fault.disruptsDelivery() && round(had) < fault.to() && round(got) >= fault.from()) {
                 String kind = fault.getClass().getSimpleName().toLowerCase(Locale.ROOT);
                 why.add(String.format(Locale.ROOT, "%s from round %,d to %,d", kind, fault.from(), fault.to()));
             }

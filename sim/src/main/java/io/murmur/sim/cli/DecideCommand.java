@@ -187,7 +187,7 @@ final class DecideCommand implements Callable<Integer> {
         if (seeds < 1 || seeds > SEEDS_MAX) {
             throw usageError("--seeds " + seeds + " is not within 1 to " + SEEDS_MAX);
         }
-        String obstacle = json == null ? null : ResultPrinter.obstacle(json);
+        String obstacle = json == null ? null : ResultPrinter.whyUnwritable(json);
         if (obstacle != null) {
             throw usageError("--json " + json + " " + obstacle);
         }

@@ -9,7 +9,7 @@ import io.murmur.sim.chronicle.RunRecording;
 import io.murmur.sim.live.LivePage;
 import io.murmur.sim.report.HtmlReport;
 import io.murmur.sim.report.RunRequest;
-import io.murmur.sim.run.Chronicler;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.scenario.Scenario;
 import java.io.IOException;
@@ -110,8 +110,8 @@ final class RecordingOptions implements AutoCloseable {
     }
 
     /** Returns the recorder for the next run. */
-    Chronicler next(Scenario scenario) {
-        return listeners.isEmpty() ? Chronicler.NONE : new RunRecorder(listeners, scenario);
+    RunObserver next(Scenario scenario) {
+        return listeners.isEmpty() ? RunObserver.NONE : new RunRecorder(listeners, scenario);
     }
 
     /** Adds the result of the run that just finished. */

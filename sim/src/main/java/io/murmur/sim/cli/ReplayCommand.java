@@ -3,7 +3,7 @@ package io.murmur.sim.cli;
 import io.murmur.sim.report.JsonResults;
 import io.murmur.sim.report.TraceTree;
 import io.murmur.sim.report.TracingTable;
-import io.murmur.sim.run.Chronicler;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.scenario.Scenario;
@@ -102,7 +102,7 @@ final class ReplayCommand implements Callable<Integer> {
         SpanRecorder recorder = new SpanRecorder(SPANS_MAX);
         try (SwarmSignals signals = new SwarmSignals(
                 swarm.identity(chosen, options), SpanSelection.of(window), swarm.receiver(), recorder)) {
-            Result result = swarm.play(chosen, options, signals, Chronicler.NONE);
+            Result result = swarm.play(chosen, options, signals, RunObserver.NONE);
             return show(result, chosen.places(), window, recorder);
         }
     }

@@ -42,7 +42,7 @@ final class ResultPrinter {
     static Optional<String> check(Map<String, Path> files) {
         Map<Path, String> options = new HashMap<>();
         for (Map.Entry<String, Path> file : files.entrySet()) {
-            String obstacle = obstacle(file.getValue());
+            String obstacle = whyUnwritable(file.getValue());
             String other = options.put(file.getValue().toAbsolutePath().normalize(), file.getKey());
             if (obstacle != null || other != null) {
                 String why = obstacle == null ? "is also used by " + other : obstacle;
@@ -53,7 +53,7 @@ final class ResultPrinter {
     }
 
     /** Returns why a file is not writable, or null if it is. Checked up front because a run may take hours. */
-    static @Nullable String obstacle(Path file) {
+    static @Nullable String whyUnwritable(Path file) {
         Path directory = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
             return "is a directory";

@@ -28,7 +28,7 @@ record ScenarioExperiment(Scenario scenario, Options.End end) implements Experim
 
     @Override
     public Map<String, Double> run(long seed, int threads) {
-        Result result = Simulation.play(scenario, new Options(seed, threads, 0, end), Progress.UNSEEN);
+        Result result = Simulation.run(scenario, new Options(seed, threads, 0, end), Progress.NONE);
         Map<String, Double> figures = new LinkedHashMap<>();
         if (result.rounds().p100() >= 0) {
             figures.put("rounds", (double) result.rounds().p100());

@@ -45,7 +45,7 @@ final class ShrinkOptions {
         if (seconds != null && (seconds < 1 || seconds > SECONDS_MAX)) {
             return "--shrink-seconds " + seconds + " must be between 1 and " + SECONDS_MAX;
         }
-        String obstacle = ResultPrinter.obstacle(file);
+        String obstacle = ResultPrinter.whyUnwritable(file);
         return obstacle == null ? null : "--shrink " + file + " " + obstacle;
     }
 
@@ -85,7 +85,7 @@ final class ShrinkOptions {
     }
 
     private static boolean violates(String invariant, Scenario scenario, Options options) {
-        return Simulation.play(scenario, options, Progress.UNSEEN).violations().stream()
+        return Simulation.run(scenario, options, Progress.NONE).violations().stream()
                 .map(Violation::invariant)
                 .anyMatch(invariant::equals);
     }

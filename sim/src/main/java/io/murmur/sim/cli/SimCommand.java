@@ -2,7 +2,7 @@ package io.murmur.sim.cli;
 
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.report.RunRequest;
-import io.murmur.sim.run.Chronicler;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.SavedRun;
@@ -12,7 +12,7 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.SpanSelection;
 import io.murmur.sim.signal.SwarmSignals;
 import io.murmur.sim.signal.TracingMode;
-import io.murmur.sim.signal.Witness;
+import io.murmur.sim.signal.OperationTracer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.System.Logger;
@@ -244,12 +244,12 @@ public final class SimCommand implements Callable<Integer> {
                     Simulation.resume(saved, snapshots.next(), resumed, progress, snapshots.checkpointer()));
         }
         SpanSelection selection = spanSelection();
-        Chronicler recorder = records.next(swarm.withChaos(chosen, options.seed()));
+        RunObserver recorder = records.next(swarm.withChaos(chosen, options.seed()));
         if (selection == null) {
             return swarm.play(
                     chosen,
                     options,
-                    Witness.silent((first, count) -> EventSink.none()),
+                    OperationTracer.disabled((first, count) -> EventSink.none()),
                     recorder,
                     snapshots.checkpointer());
         }

@@ -4,7 +4,7 @@ import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.report.ProgressBar;
 import io.murmur.sim.run.Checkpointer;
-import io.murmur.sim.run.Chronicler;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
@@ -15,7 +15,7 @@ import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.scenario.Topology;
 import io.murmur.sim.signal.RunIdentity;
-import io.murmur.sim.signal.Witness;
+import io.murmur.sim.signal.OperationTracer;
 import io.murmur.telemetry.export.ExportSettings;
 import java.io.Console;
 import java.time.Duration;
@@ -182,8 +182,8 @@ final class SwarmOptions {
 
     private Scenario update(@Nullable Integer agents) {
         if (chaos != null) {
-            Scenario calm = Chaos.calm(
-                    agents == null ? Chaos.AGENTS_USUAL : agents,
+            Scenario calm = Chaos.baseline(
+                    agents == null ? Chaos.AGENTS_DEFAULT : agents,
                     fanout == null ? FANOUT_DEFAULT : fanout,
                     timing == null ? TimingKind.NETWORK : timing,
                     loss == null ? 0 : loss);
@@ -261,7 +261,7 @@ final class SwarmOptions {
 
     /** Returns the scenario of the run with this seed, including the random faults of {@code --chaos}. */
     Scenario withChaos(Scenario chosen, long runSeed) {
-        return chaos == null ? chosen : Chaos.in(chosen, chaos, runSeed);
+        return chaos == null ? chosen : Chaos.addTo(chosen, chaos, runSeed);
     }
 
     /** Returns the run options for a seed. */
@@ -282,20 +282,20 @@ final class SwarmOptions {
     }
 
     /** Runs a scenario without saving the swarm. */
-    Result play(Scenario planned, Options options, Witness tracer, Chronicler recorder) {
+    Result play(Scenario planned, Options options, OperationTracer tracer, RunObserver recorder) {
         return play(planned, options, tracer, recorder, Checkpointer.none());
     }
 
     /** Runs a scenario, with a progress bar if enabled. */
-    Result play(Scenario planned, Options options, Witness tracer, Chronicler recorder, Checkpointer checkpointer) {
+    Result play(Scenario planned, Options options, OperationTracer tracer, RunObserver recorder, Checkpointer checkpointer) {
         Scenario chosen = withChaos(planned, options.seed());
-        return withProgress(progress -> Simulation.play(chosen, options, progress, tracer, recorder, checkpointer));
+        return withProgress(progress -> Simulation.run(chosen, options, progress, tracer, recorder, checkpointer));
     }
 
     /** Runs a long task, with a progress bar if enabled. */
     Result withProgress(Function<Progress, Result> work) {
         if (!showsProgress()) {
-            return work.apply(Progress.UNSEEN);
+            return work.apply(Progress.NONE);
         }
         ProgressBar bar = new ProgressBar(spec().commandLine().getErr());
         try {

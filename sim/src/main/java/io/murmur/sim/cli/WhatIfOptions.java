@@ -110,7 +110,7 @@ final class WhatIfOptions {
         if (csv != null && sweep.length == 0) {
             throw new ParameterException(command, "--csv needs --sweep");
         }
-        String obstacle = csv == null ? null : ResultPrinter.obstacle(csv);
+        String obstacle = csv == null ? null : ResultPrinter.whyUnwritable(csv);
         if (obstacle != null) {
             throw new ParameterException(command, "--csv " + csv + " " + obstacle);
         }

@@ -85,8 +85,8 @@ final class AgreementChecker {
         Certificate certificate = Certificate.of(decision);
         rounds = Math.max(rounds, certificate.round() + 1);
         Certificate read = Certificate.read(certificate.encode(), hasher);
-        CertificateCheck.Refusal refusal =
-                read == null ? CertificateCheck.Refusal.UNREADABLE : verifier.refusal(read, question.epoch());
+        CertificateCheck.RejectionReason refusal =
+                read == null ? CertificateCheck.RejectionReason.UNREADABLE : verifier.verify(read, question.epoch());
         if (refusal != null) {
             violations.add("the certificate of voter " + voter + " proves nothing: " + refusal);
         }

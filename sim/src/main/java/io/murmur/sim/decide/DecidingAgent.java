@@ -162,7 +162,7 @@ final class DecidingAgent implements Host {
         if (event instanceof DecisionEvent.Decided result) {
             decided.add(result);
             disk.recordBlock(result.height());
-        } else if (event instanceof DecisionEvent.EpochBegan epoch) {
+        } else if (event instanceof DecisionEvent.EpochStarted epoch) {
             isVoter = epoch.isVoter();
         }
     }

@@ -5,7 +5,7 @@ import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES
 import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -30,9 +30,9 @@ final class IdealSignatures {
     }
 
     /** Returns an agent's signer. */
-    OwnSignature of(int agent) {
+    VoteSigner of(int agent) {
         Bytes key = key(agent);
-        return new OwnSignature() {
+        return new VoteSigner() {
             @Override
             public Bytes publicKey() {
                 return key;

@@ -44,7 +44,7 @@ final class OpenQuestionChecker {
 
     /** Records a question that an agent has just asked. */
     void asked(DecidingAgent author, Hash id, byte[] key) {
-        keyHashes.put(id, Scope.SWARM.place(key, swarm.hasher()));
+        keyHashes.put(id, Scope.SWARM.position(key, swarm.hasher()));
         if (author.isForked()) {
             late.add(id); // its last block is not on the chain at all
         }

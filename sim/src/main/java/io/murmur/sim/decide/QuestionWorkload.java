@@ -68,7 +68,7 @@ final class QuestionWorkload {
         long endMillis = (swarm.nowNanos() + batch.untilNanos()) / Timeline.MILLI;
         Bytes question = new Question(name, Question.YES_OR_NO, endMillis).encode();
         byte[] key = author.decisions().questionKey(name);
-        boolean hasRoom = author.decisions().hasRoom();
+        boolean hasRoom = author.decisions().mayAsk();
         if (!hasRoom || !put(author, key, question)) {
             refused++;
             if (!hasRoom && isCrowdedOut(author)) {
@@ -91,7 +91,7 @@ final class QuestionWorkload {
     /** Returns whether an author that is over quota is a voter, although voters have few open questions. */
     private boolean isCrowdedOut(DecidingAgent author) {
         DecisionView view = author.decisions().view();
-        SignedEpoch now = view.founding();
+        SignedEpoch now = view.currentEpoch();
         if (now == null || view.self() < 0 || author.isForked()) {
             return false;
         }
@@ -118,7 +118,7 @@ final class QuestionWorkload {
         if (!author.isRunning()) {
             return false;
         }
-        Bytes withdrawal = author.decisions().withdrawal(id);
+        Bytes withdrawal = author.decisions().cancellation(id);
         return withdrawal == null || put(author, key, withdrawal);
     }
 

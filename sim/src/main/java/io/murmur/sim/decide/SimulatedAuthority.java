@@ -58,7 +58,7 @@ final class SimulatedAuthority {
     }
 
     private static int naming(DecidingAgent agent) {
-        SignedEpoch signedEpoch = agent.decisions().view().founding();
+        SignedEpoch signedEpoch = agent.decisions().view().currentEpoch();
         return signedEpoch == null ? -1 : signedEpoch.epoch().naming();
     }
 }

@@ -60,12 +60,12 @@ final class SimulatedDisk implements DecisionStore {
     }
 
     @Override
-    public Map<String, Bytes> kept() {
+    public Map<String, Bytes> readAll() {
         return new TreeMap<>(decisions);
     }
 
     @Override
-    public boolean keep(Map<String, Bytes> changes) {
+    public boolean persist(Map<String, Bytes> changes) {
         changes.forEach((name, bytes) -> {
             if (bytes.length() == 0) {
                 decisions.remove(name);

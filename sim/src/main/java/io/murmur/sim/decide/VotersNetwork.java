@@ -26,11 +26,11 @@ final class VotersNetwork {
         this.sent = new int[size];
         this.timelyNanos = start.timelyNanos();
         long slowestNanos = start.slowestNanos(seed);
-        unstable = NetworkConditions.calm(
+        unstable = NetworkConditions.reliable(
                         seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
                 .withLoss(start.loss(seed))
                 .withDuplication(0.02);
-        fast = NetworkConditions.calm(seed, new Latency.Uniform(Timeline.MILLI, UnstableNetwork.FAST_NANOS));
+        fast = NetworkConditions.reliable(seed, new Latency.Uniform(Timeline.MILLI, UnstableNetwork.FAST_NANOS));
         timely = fast.withLoss(0.02);
         cut = unstable.with(UnstableNetwork.sides(seed));
         cutOff = start.cut(seed);
@@ -64,7 +64,7 @@ final class VotersNetwork {
     void send(VoterEndpoint sender, int to, Consumer<SimulatedVoter> arrival) {
         NetworkConditions conditions = sender.isByzantine() ? fast : now();
         int from = sender.voter();
-        long bits = conditions.luck(from, sent[from]++);
+        long bits = conditions.randomBits(from, sent[from]++);
         if (conditions.loses(bits, from, to)) {
             return;
         }
@@ -76,7 +76,7 @@ final class VotersNetwork {
             }
         };
         time.after(conditions.latencyNanos(bits, from, to, false), arrives);
-        if (conditions.doubles(bits)) {
+        if (conditions.duplicates(bits)) {
             time.after(conditions.latencyNanos(bits, from, to, true), arrives);
         }
     }

@@ -143,13 +143,13 @@ final class Continuous implements Timing {
 
     @Override
     public void send(Shard from, int receiver, DatagramWriter datagram) {
-        long randomBits = conditions.luck(from.current(), from.sequence());
+        long randomBits = conditions.randomBits(from.current(), from.sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
             from.lose(receiver);
             return;
         }
         post(from, receiver, datagram, conditions.latencyNanos(randomBits, from.current(), receiver, false));
-        if (conditions.doubles(randomBits)) {
+        if (conditions.duplicates(randomBits)) {
             post(from, receiver, datagram, conditions.latencyNanos(randomBits, from.current(), receiver, true));
         }
     }

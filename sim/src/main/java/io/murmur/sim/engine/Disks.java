@@ -33,8 +33,8 @@ final class Disks {
                     agent.state(),
                     Objects.requireNonNull(agent.roster().find(agent.id())).incarnation(),
                     agent.lastVersion(),
-                    hierarchy == null ? Map.of() : hierarchy.kept(),
-                    hierarchy == null ? 0 : hierarchy.keptGroup());
+                    hierarchy == null ? Map.of() : hierarchy.hardStates(),
+                    hierarchy == null ? 0 : hierarchy.persistedGroup());
         }
     }
 
@@ -73,18 +73,18 @@ final class Disks {
     ElectionStore wrap(ElectionStore store, Shard shard) {
         return new ElectionStore() {
             @Override
-            public HardState kept(long of, Configuration founding) {
-                return store.kept(of, founding);
+            public HardState load(long of, Configuration founding) {
+                return store.load(of, founding);
             }
 
             @Override
-            public boolean keep(long of, long term, long vote) {
-                return writable() && store.keep(of, term, vote);
+            public boolean persist(long of, long term, long vote) {
+                return writable() && store.persist(of, term, vote);
             }
 
             @Override
-            public boolean keep(long of, Configuration configuration) {
-                return writable() && store.keep(of, configuration);
+            public boolean persist(long of, Configuration configuration) {
+                return writable() && store.persist(of, configuration);
             }
 
             @Override

@@ -41,30 +41,30 @@ public enum EventKind {
     /** Returns the kind of an event. */
     public static EventKind of(Event event) {
         return switch (event) {
-            case Event.DigestAnswered e -> DIGEST_ANSWERED;
-            case Event.ExchangeEnded e -> EXCHANGE_ENDED;
-            case Event.RoundBegan e -> ROUND_BEGAN;
+            case Event.DigestHandled e -> DIGEST_ANSWERED;
+            case Event.ExchangeCompleted e -> EXCHANGE_ENDED;
+            case Event.RoundStarted e -> ROUND_BEGAN;
             case Event.EntryApplied e -> ENTRY_APPLIED;
             case Event.EntryIgnored e -> ENTRY_IGNORED;
-            case Event.ExchangesUnanswered e -> EXCHANGES_UNANSWERED;
-            case Event.ProbeEnded e -> PROBE_ENDED;
+            case Event.ExchangesTimedOut e -> EXCHANGES_UNANSWERED;
+            case Event.ProbeCompleted e -> PROBE_ENDED;
             case Event.MemberChanged e -> MEMBER_CHANGED;
-            case Event.RepairBegan e -> REPAIR_BEGAN;
+            case Event.RepairStarted e -> REPAIR_BEGAN;
             case Event.EntryWritten e -> ENTRY_WRITTEN;
-            case Event.EntryEnded e -> ENTRY_ENDED;
-            case Event.EntryReturned e -> ENTRY_RETURNED;
-            case Event.WriteRefused e -> WRITE_REFUSED;
+            case Event.EntryExpired e -> ENTRY_ENDED;
+            case Event.EntryRevived e -> ENTRY_RETURNED;
+            case Event.WriteRejected e -> WRITE_REFUSED;
             case Event.TombstonesCollected e -> TOMBSTONES_COLLECTED;
             case Event.ContentFetched e -> CONTENT_FETCHED;
             case Event.ContentMissing e -> CONTENT_MISSING;
             case Event.MemberForgotten e -> MEMBER_FORGOTTEN;
             case Event.Refuted e -> REFUTED;
-            case Event.TwinNoticed e -> TWIN_NOTICED;
-            case Event.TwinGone e -> TWIN_GONE;
+            case Event.DuplicateDetected e -> TWIN_NOTICED;
+            case Event.DuplicateGone e -> TWIN_GONE;
             case Event.AwarenessChanged e -> AWARENESS_CHANGED;
             case Event.ClockChanged e -> CLOCK_CHANGED;
             case Event.LifecycleChanged e -> LIFECYCLE_CHANGED;
-            case Event.DatagramRefused e -> DATAGRAM_REFUSED;
+            case Event.DatagramRejected e -> DATAGRAM_REFUSED;
             case Event.Throttled e -> THROTTLED;
             case Event.Extended e -> EXTENDED;
         };

@@ -23,7 +23,7 @@ public interface EventSink {
     }
 
     /** Returns whether this sink needs exchange events. They are the bulk of all events, and few sinks use them. */
-    default boolean followsExchanges() {
+    default boolean observesExchanges() {
         return true;
     }
 
@@ -34,7 +34,7 @@ public interface EventSink {
             public void observe(int agent, long nowNanos, Event event) {}
 
             @Override
-            public boolean followsExchanges() {
+            public boolean observesExchanges() {
                 return false;
             }
         };

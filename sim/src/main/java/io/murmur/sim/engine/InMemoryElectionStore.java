@@ -27,20 +27,20 @@ final class InMemoryElectionStore implements ElectionStore {
     }
 
     @Override
-    public HardState kept(long of, Configuration founding) {
+    public HardState load(long of, Configuration founding) {
         return elections.computeIfAbsent(of, fresh -> HardState.fresh(founding));
     }
 
     @Override
-    public boolean keep(long of, long term, long vote) {
-        HardState before = kept(of, Configuration.NONE);
+    public boolean persist(long of, long term, long vote) {
+        HardState before = load(of, Configuration.NONE);
         elections.put(of, new HardState(term, vote, before.configuration(), before.abstains()));
         return true;
     }
 
     @Override
-    public boolean keep(long of, Configuration configuration) {
-        HardState before = kept(of, Configuration.NONE);
+    public boolean persist(long of, Configuration configuration) {
+        HardState before = load(of, Configuration.NONE);
         elections.put(of, new HardState(before.term(), before.vote(), configuration, before.abstains()));
         return true;
     }

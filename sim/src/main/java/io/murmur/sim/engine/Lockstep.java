@@ -55,7 +55,7 @@ final class Lockstep implements Timing {
     @Override
     public void conditions(NetworkConditions next) {
         conditions = next;
-        clear = next.clear();
+        clear = next.isReliable();
     }
 
     /** Returns the current time. Between rounds, that is the time of the previous round. */
@@ -189,13 +189,13 @@ final class Lockstep implements Timing {
             post(from, receiver, datagram, false);
             return;
         }
-        long randomBits = conditions.luck(from.current(), from.sequence());
+        long randomBits = conditions.randomBits(from.current(), from.sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
             from.lose(receiver);
             return;
         }
         post(from, receiver, datagram, conditions.delays(randomBits, false));
-        if (conditions.doubles(randomBits)) {
+        if (conditions.duplicates(randomBits)) {
             post(from, receiver, datagram, conditions.delays(randomBits, true));
         }
     }
@@ -205,7 +205,7 @@ final class Lockstep implements Timing {
      * late.
      */
     private void post(Shard from, int receiver, DatagramWriter datagram, boolean delayed) {
-        boolean hasUpdates = DatagramLayout.carriesNews(datagram.bytes(), datagram.offset());
+        boolean hasUpdates = DatagramLayout.carriesUpdates(datagram.bytes(), datagram.offset());
         int slot = wave;
         if (hasUpdates || delayed) {
             slot = CONTROL_SLOTS + (hasUpdates && delayed ? (updateSlot + 1) % UPDATE_SLOTS : updateSlot);

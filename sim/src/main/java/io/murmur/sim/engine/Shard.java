@@ -82,7 +82,7 @@ final class Shard implements Host {
         this.first = layout.first(index);
         this.timing = timing;
         this.sink = sink;
-        this.followsExchanges = sink.followsExchanges();
+        this.followsExchanges = sink.observesExchanges();
         this.datagrams = sink.datagrams();
         this.worker = worker;
         int count = layout.count(index);
@@ -308,7 +308,7 @@ final class Shard implements Host {
         int at = worker.inbox.at(record);
         int sender = DatagramQueue.i32(slab, at + DatagramQueue.SENDER_AT);
         int length = DatagramQueue.u16(slab, at + DatagramQueue.LENGTH_AT);
-        long sentMillis = clocks == null ? Agent.UNTOLD : clocks.millis(sender, now);
+        long sentMillis = clocks == null ? Agent.NO_TIMESTAMP : clocks.millis(sender, now);
         if (pausedAgents != null && pausedAgents.isPaused(local)) {
             int from = at + DatagramQueue.HEADER_BYTES;
             pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOfRange(slab, from, from + length));
@@ -441,9 +441,9 @@ final class Shard implements Host {
     }
 
     @Override
-    public void answered(int exchange, long peer, Event.Agreement agreement) {
+    public void digestHandled(int exchange, long peer, Event.Agreement agreement) {
         if (followsExchanges) {
-            Host.super.answered(exchange, peer, agreement);
+            Host.super.digestHandled(exchange, peer, agreement);
         } else {
             counters.events[EventKind.DIGEST_ANSWERED.index()]++;
         }

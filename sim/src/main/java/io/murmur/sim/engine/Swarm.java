@@ -146,7 +146,7 @@ public final class Swarm implements AutoCloseable {
 
     /** Timestamps all datagrams with their sender's wall clock from now on. */
     public void enableTimestamps() {
-        Clocks all = new Clocks(places());
+        Clocks all = new Clocks(capacity());
         clocks = all;
         for (Shard shard : shards) {
             shard.setClocks(all);
@@ -249,7 +249,7 @@ public final class Swarm implements AutoCloseable {
         List<Departure> dead = resumed == null ? List.of() : resumed.dead();
         command(index, agent -> {
             agent.start(nowNanos(), SeedList.of(addresses));
-            agent.await(nowNanos(), dead);
+            agent.restoreDead(nowNanos(), dead);
         });
     }
 
@@ -312,7 +312,7 @@ public final class Swarm implements AutoCloseable {
     // --- inspection -------------------------------------------------------------------------------------------------
 
     /** Returns the maximum number of agents. */
-    public int places() {
+    public int capacity() {
         return plan.capacity();
     }
 
@@ -367,12 +367,12 @@ public final class Swarm implements AutoCloseable {
         return seals.genuine(entry);
     }
 
-    public Figures figures() {
+    public SwarmCounters counters() {
         ShardCounters sum = new ShardCounters();
         for (Shard shard : shards) {
             sum.add(shard.counters());
         }
-        return new Figures(sum, chunks.bytes(), workers.cpuNanos());
+        return new SwarmCounters(sum, chunks.bytes(), workers.cpuNanos());
     }
 
     /** Returns the run hash so far: a fingerprint of every agent's inputs and current state. */

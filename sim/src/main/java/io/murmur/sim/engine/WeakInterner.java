@@ -9,7 +9,7 @@ final class WeakInterner implements ValueInterner {
 
     @Override
     @SuppressWarnings("unchecked") // the interner returns an object equal to its argument
-    public <T> T shared(T value) {
+    public <T> T intern(T value) {
         return (T) values.intern(value);
     }
 }

@@ -24,7 +24,7 @@ public record AgentSettings(Settings settings, @Nullable HierarchySettings hiera
 
     private static List<String> leftOut(Config config) {
         ConfigChange given = ConfigChange.of(Config.DEFAULT, config);
-        return Stream.concat(given.taken().stream(), given.restart().stream())
+        return Stream.concat(given.applied().stream(), given.restart().stream())
                 .filter(path -> !ProtocolSettings.contains(path, config.hierarchical()))
                 .sorted()
                 .toList();

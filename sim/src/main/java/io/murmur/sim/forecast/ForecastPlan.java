@@ -17,7 +17,7 @@ public record ForecastPlan(int restSeconds, int idleSeconds, int writes, int dea
     private static final int CRASH_DIVISOR = 5;
 
     /** Returns this plan with its crashes capped for a swarm of the given size. The cap is at least one per phase. */
-    public ForecastPlan fitting(int agents) {
+    public ForecastPlan cappedFor(int agents) {
         int max = Math.max(1, agents / CRASH_DIVISOR);
         return new ForecastPlan(restSeconds, idleSeconds, writes, Math.min(deaths, max), Math.min(successions, max));
     }

@@ -12,7 +12,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
-import io.murmur.sim.engine.Figures;
+import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.engine.Swarm;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,15 +52,15 @@ public final class Forecaster {
     public static ForecastResult of(SwarmSpec spec, ForecastPlan phases, long seed, int threads) {
         AwaitedEvents awaited = new AwaitedEvents();
         try (Swarm swarm = new Swarm(spec.plan(seed, threads), awaited)) {
-            return new Forecaster(spec, swarm, awaited, seed).play(phases.fitting(spec.agents()));
+            return new Forecaster(spec, swarm, awaited, seed).play(phases.cappedFor(spec.agents()));
         }
     }
 
     private ForecastResult play(ForecastPlan phases) {
         pause(phases.restSeconds());
-        Figures before = swarm.figures();
+        SwarmCounters before = swarm.counters();
         pause(phases.idleSeconds());
-        Figures after = swarm.figures();
+        SwarmCounters after = swarm.counters();
         double seconds = phases.idleSeconds() * (double) spec.agents();
         double datagrams = (after.sent() - before.sent()) / seconds;
         double bytes = (after.bytesSent() - before.bytesSent()) / seconds + HEADERS_BYTES * datagrams;
@@ -137,7 +137,7 @@ public final class Forecaster {
         swarm.crash(leader);
         long start = swarm.nowNanos();
         awaited.await(
-                (agent, event) -> event instanceof TreeEvent.Elected(int level, long of, ElectionEvent.LeaseBegan _)
+                (agent, event) -> event instanceof TreeEvent.Elected(int level, long of, ElectionEvent.LeaseAcquired _)
                         && level == 0
                         && of == group);
         return awaitEvents(1) ? (awaited.firstNanos() - start) / NANOS_PER_MILLI : Double.POSITIVE_INFINITY;
@@ -163,7 +163,7 @@ public final class Forecaster {
     // --- time and randomness ---
 
     private IntStream running() {
-        return IntStream.range(0, swarm.places()).filter(swarm::running);
+        return IntStream.range(0, swarm.capacity()).filter(swarm::running);
     }
 
     /** Advances time until {@code agents} agents have emitted the awaited event. Returns false on timeout. */
@@ -202,7 +202,7 @@ public final class Forecaster {
     private int any(IntPredicate filter) {
         int index;
         do {
-            index = (int) (random() * swarm.places());
+            index = (int) (random() * swarm.capacity());
         } while (!filter.test(index));
         return index;
     }

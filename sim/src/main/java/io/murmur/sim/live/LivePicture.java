@@ -68,7 +68,7 @@ final class LivePicture implements RunListener {
         holders = 0;
         inputs = 0;
         refreshedNanos = System.nanoTime();
-        byte[] fresh = new byte[swarm.places()];
+        byte[] fresh = new byte[swarm.capacity()];
         status = refresh(swarm, fresh);
         frame = new Frame(frame.run + 1, fresh);
     }
@@ -132,7 +132,7 @@ final class LivePicture implements RunListener {
                 holders,
                 live,
                 stopped,
-                rate(swarm.figures().inputs()));
+                rate(swarm.counters().inputs()));
     }
 
     /** Returns the pixel of an agent that just started. It may have restored the update from disk. */

@@ -49,21 +49,21 @@ public record NetworkConditions(
     }
 
     /** Returns a network with latency but no faults. */
-    public static NetworkConditions calm(long seed, Latency latency) {
+    public static NetworkConditions reliable(long seed, Latency latency) {
         return new NetworkConditions(seed, 0, 0, 0, latency, Regions.one(latency), List.of());
     }
 
     /** Returns whether every datagram arrives exactly once and is never delayed for reordering. */
-    public boolean clear() {
+    public boolean isReliable() {
         return loss == 0
                 && duplication == 0
                 && reordering == 0
                 && cuts.isEmpty()
-                && regions.ways().lossMost() == 0;
+                && regions.ways().lossMax() == 0;
     }
 
     /** Returns a datagram's random bits, which the methods below take. */
-    public long luck(int sender, int sequence) {
+    public long randomBits(int sender, int sequence) {
         return mix(seed, sender, sequence);
     }
 
@@ -80,7 +80,7 @@ public record NetworkConditions(
         return way != null && way.loss() > 0 && draw(randomBits, WAY_LOSS) < way.loss();
     }
 
-    public boolean doubles(long randomBits) {
+    public boolean duplicates(long randomBits) {
         return duplication > 0 && draw(randomBits, DUPLICATION) < duplication;
     }
 

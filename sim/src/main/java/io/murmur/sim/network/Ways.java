@@ -52,7 +52,7 @@ public final class Ways {
     }
 
     /** Returns the highest loss rate of any link. */
-    public double lossMost() {
+    public double lossMax() {
         return lossMost;
     }
 

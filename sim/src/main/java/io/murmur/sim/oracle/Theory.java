@@ -44,7 +44,7 @@ public final class Theory {
     }
 
     /** Returns the lower bound on rounds if an agent pushes to at most {@code fanout} peers per round. */
-    public static int tellingRoundsLeast(int agents, int fanout) {
+    public static int pushRoundsMin(int agents, int fanout) {
         return (int) Math.ceil(Math.log(agents) / Math.log(fanout + 1.0) - 1e-9);
     }
 

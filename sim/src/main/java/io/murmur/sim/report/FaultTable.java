@@ -1,6 +1,6 @@
 package io.murmur.sim.report;
 
-import io.murmur.sim.run.Aftermath;
+import io.murmur.sim.run.FaultSummary;
 import io.murmur.sim.run.Incident;
 import io.murmur.sim.run.Result;
 import java.io.PrintWriter;
@@ -21,7 +21,7 @@ final class FaultTable {
     }
 
     /** Prints the scenario's summary, if it has one. */
-    void summary(Aftermath aftermath) {
+    void summary(FaultSummary aftermath) {
         StringBuilder line = new StringBuilder();
         for (String word : aftermath.summary().strip().split("\\s+", -1)) {
             if (line.length() + word.length() > WIDTH) {

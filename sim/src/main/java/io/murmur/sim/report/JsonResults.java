@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.engine.TimingKind;
-import io.murmur.sim.run.Aftermath;
+import io.murmur.sim.run.FaultSummary;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.Incident;
@@ -167,7 +167,7 @@ public final class JsonResults {
             landmark(node.putObject("groupsFormed"), growth.groups());
             landmark(node.putObject("treeFormed"), growth.tree());
         }
-        Aftermath aftermath = result.aftermath();
+        FaultSummary aftermath = result.aftermath();
         node.put("summary", aftermath.summary());
         node.put("writesLost", aftermath.lost());
         node.put("liesTold", aftermath.lies());
@@ -204,7 +204,7 @@ public final class JsonResults {
         return rounds < 0 ? null : rounds;
     }
 
-    private static void landmark(ObjectNode node, Growth.Landmark landmark) {
+    private static void landmark(ObjectNode node, Growth.Milestone landmark) {
         node.put("roundsAfterLastJoin", landmark.rounds());
         node.put("datagramsPerAgent", landmark.datagramsPerAgent());
         node.put("cpuMicrosPerAgent", landmark.cpuMicrosPerAgent());

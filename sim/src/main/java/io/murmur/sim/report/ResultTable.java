@@ -125,7 +125,7 @@ public final class ResultTable {
         row("datagrams throttled", Long.toString(costs.throttled()), "by agents at their send limit");
     }
 
-    private void print(String what, Growth.Landmark landmark) {
+    private void print(String what, Growth.Milestone landmark) {
         String note = String.format(
                 Locale.ROOT,
                 "after the last join; %.1f datagrams, %.0f us of CPU per agent, %.1f s by then",
@@ -217,7 +217,7 @@ public final class ResultTable {
         }
         if (result.costs() != null) {
             int payloads = result.costs().payloadsMax();
-            int least = Theory.tellingRoundsLeast(result.agents(), payloads);
+            int least = Theory.pushRoundsMin(result.agents(), payloads);
             return "at least " + least + " with " + payloads + " entries sent per round";
         }
         int fanout = result.fanout() == 0 ? TUNED_FANOUT : result.fanout();

@@ -104,7 +104,7 @@ record SpreadChart(
                 && scenario.topology() == Topology.FLAT
                 && scenario.bootstrap() == Bootstrap.KNOWN
                 && scenario.fanout() > 0
-                && scenario.network().conditions(0).clear()
+                && scenario.network().conditions(0).isReliable()
                 && scenario.faults().isEmpty();
     }
 

@@ -64,15 +64,15 @@ final class ExpectationChecks {
         this.memberships = membership;
         this.recovery = new Recovery(scenario, swarm, membership, tracker);
         this.shape = new TreeChecks(swarm);
-        this.single = scenario.steady()
+        this.single = scenario.hasFixedPopulation()
                 && scenario.workload().distinct()
-                && scenario.calmFrom() == scenario.workload().from();
+                && scenario.quiescentFrom() == scenario.workload().from();
         this.writes = scenario.workload().perRound() > 0;
-        this.faultsOver = scenario.faultsOver();
+        this.faultsOver = scenario.faultsEnd();
         await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), membership::allKnown);
         await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::areGroups);
         await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::isOneTree);
-        await(KEYS_GONE, scenario.calmFrom(), expectations.keysGoneWithinRounds(), this::keysGone);
+        await(KEYS_GONE, scenario.quiescentFrom(), expectations.keysGoneWithinRounds(), this::keysGone);
         int rounds = expectations.keysStayGoneForRounds();
         resurrections = rounds > 0 ? new ResurrectionChecker(swarm) : null;
         if (resurrections != null) {
@@ -218,7 +218,7 @@ final class ExpectationChecks {
     }
 
     private void checkWritesAccepted(List<Violation> all) {
-        long reported = swarm.figures().events(EventKind.WRITE_REFUSED);
+        long reported = swarm.counters().events(EventKind.WRITE_REFUSED);
         if (writers.waiting() > 0 || reported != writers.rejections()) {
             String what = writers.waiting() + " writes were never taken; writers were refused " + writers.rejections()
                     + " times, and agents told of " + reported;
@@ -242,7 +242,7 @@ final class ExpectationChecks {
 
     private boolean keysGone() {
         List<Entry> deletions = writers.deletions();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
             if (agent != null
                     && deletions.stream().anyMatch(deletion -> agent.state().get(deletion.key()) != null)) {

@@ -56,7 +56,7 @@ final class ExpiryChecker {
         newest.merge(entry.key(), entry, (before, now) -> now.supersedes(before) ? now : before);
         if (ends) {
             open.add(new Expiring(
-                    entry, swarm.rounds() + ttlRounds, new ArrayList<>(Collections.nCopies(swarm.places(), 0))));
+                    entry, swarm.rounds() + ttlRounds, new ArrayList<>(Collections.nCopies(swarm.capacity(), 0))));
         } else if (!entry.isTombstone()) {
             permanent.add(entry);
         }
@@ -72,11 +72,11 @@ final class ExpiryChecker {
      */
     private boolean isHeld(Expiring ending) {
         boolean held = false;
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
             boolean holds = agent != null && ending.entry.equals(agent.state().get(ending.entry.key()));
             held |= holds;
-            boolean shows = holds && agent != null && !agent.ends().hide(ending.entry);
+            boolean shows = holds && agent != null && !agent.expiries().isExpired(ending.entry);
             ending.shownFor.set(index, shows ? ending.shownFor.get(index) + 1 : 0);
             if (ending.shownFor.get(index) > roundsMax && shown == null) {
                 shown = new Violation(
@@ -111,7 +111,7 @@ final class ExpiryChecker {
 
     /** Returns an expiry tombstone that has superseded the entry at a live agent, or null. */
     private @Nullable Entry winner(Entry entry) {
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
             Entry held = agent == null ? null : agent.state().get(entry.key());
             if (held != null && held.isTombstone() && held.supersedes(entry) && !written.contains(held)) {

@@ -56,7 +56,7 @@ final class FaultInjector {
         this.transientFaults = new TransientFaults(swarm);
         this.joined = scenario.agents();
         for (int index = 0;
-                swarm.age() > 0 && index < swarm.places();
+                swarm.age() > 0 && index < swarm.capacity();
                 index++) { // agents stopped by an earlier scenario
             if (swarm.agent(index) != null && !swarm.running(index)) {
                 crashed.add(index);
@@ -221,7 +221,7 @@ final class FaultInjector {
         for (int i = 0; i < hostile.perRound(); i++) {
             long each = mix(randomBits, i);
             int victim = choice.member(each);
-            int alleged = SeededChoice.below(mix(each, 1), swarm.places());
+            int alleged = SeededChoice.below(mix(each, 1), swarm.capacity());
             if (victim >= 0) {
                 swarm.inject(victim, alleged, traffic.datagram(mix(each, 2)));
             }

@@ -33,7 +33,7 @@ final class FaultTargets {
             return choice.exactly(choice.randomBits(round, number), due(crash, round), area);
         }
         IntStream victims = switch (crash.of()) {
-            case AGENTS -> drawn(IntStream.range(0, swarm.places()), randomBits, crash.share());
+            case AGENTS -> drawn(IntStream.range(0, swarm.capacity()), randomBits, crash.share());
             case LEADERS -> drawn(swarm.leaders().stream().mapToInt(leader -> leader), randomBits, crash.share());
             case ZONE -> {
                 ZoneRange zone = zone(randomBits);
@@ -64,7 +64,7 @@ final class FaultTargets {
         Area area = choice.area(fault);
         return count > 0
                 ? choice.exactly(randomBits, count, area)
-                : IntStream.range(0, swarm.places())
+                : IntStream.range(0, swarm.capacity())
                         .filter(index ->
                                 area.contains(index) && awake(index) && SplitMix64.unit(mix(randomBits, index)) < share)
                         .boxed()
@@ -77,8 +77,8 @@ final class FaultTargets {
             return select(leave, randomBits, leave.share(), leave.count());
         }
         Area area = choice.area(leave);
-        List<Integer> next = IntStream.range(turn, turn + swarm.places())
-                .map(index -> index % swarm.places())
+        List<Integer> next = IntStream.range(turn, turn + swarm.capacity())
+                .map(index -> index % swarm.capacity())
                 .filter(index -> area.contains(index) && awake(index))
                 .limit(leave.count())
                 .boxed()

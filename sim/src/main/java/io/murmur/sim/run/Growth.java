@@ -6,7 +6,7 @@ package io.murmur.sim.run;
  * @param groups when all live agents were first in groups of valid size, each with one leader
  * @param tree when they first formed one tree and all were in contact with its root
  */
-public record Growth(Landmark groups, Landmark tree) {
+public record Growth(Milestone groups, Milestone tree) {
     /**
      * The point at which a condition became true.
      *
@@ -15,11 +15,11 @@ public record Growth(Landmark groups, Landmark tree) {
      * @param cpuMicrosPerAgent CPU time of all threads until then, including spinning at barriers
      * @param wallSeconds wall-clock time until then
      */
-    public record Landmark(long rounds, double datagramsPerAgent, double cpuMicrosPerAgent, double wallSeconds) {
+    public record Milestone(long rounds, double datagramsPerAgent, double cpuMicrosPerAgent, double wallSeconds) {
         /** A condition that never became true. */
-        static final Landmark NEVER = new Landmark(-1, 0, 0, 0);
+        static final Milestone NEVER = new Milestone(-1, 0, 0, 0);
     }
 
     /** The initial value, before either condition is true. */
-    static final Growth NONE = new Growth(Landmark.NEVER, Landmark.NEVER);
+    static final Growth NONE = new Growth(Milestone.NEVER, Milestone.NEVER);
 }

@@ -43,7 +43,7 @@ final class MembershipChecks {
                             UpdateTracker.live(swarm, index) && status != Status.ALIVE && status != Status.LEFT));
         }
         List<Integer> live = new ArrayList<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             if (UpdateTracker.live(swarm, index)) {
                 live.add(index);
             }
@@ -69,7 +69,7 @@ final class MembershipChecks {
     @SuppressWarnings("ReferenceEquality") // many agents share one roster, which needs only one check
     private boolean allRosters(Predicate<Roster> predicate) {
         Roster last = null;
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             if (UpdateTracker.live(swarm, index)) {
                 Roster roster = Objects.requireNonNull(swarm.agent(index)).roster();
                 if (roster != last && !predicate.test(roster)) {

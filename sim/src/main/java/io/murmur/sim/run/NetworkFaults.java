@@ -50,7 +50,7 @@ final class NetworkFaults {
                 : withFault(baseline, fault, choice.randomBits(fault.from(), number))
                         .cuts()
                         .getLast()::near;
-        return (int) IntStream.range(0, swarm.places())
+        return (int) IntStream.range(0, swarm.capacity())
                 .filter(index -> isHit.test(index) && UpdateTracker.live(swarm, index))
                 .count();
     }

@@ -78,7 +78,7 @@ final class OpinionWorkload {
 
     /** Returns how many agents have converged. They do so one by one during the middle third of the write phase. */
     private double convinced(long round) {
-        return (3 * progress(round) - 1) * swarm.places();
+        return (3 * progress(round) - 1) * swarm.capacity();
     }
 
     /** Returns a roughly normal value around 50, like a load reading. */

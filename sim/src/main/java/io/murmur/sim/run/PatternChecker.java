@@ -62,14 +62,14 @@ final class PatternChecker implements SwarmPatterns.Listener, IntSupplier {
             }
 
             @Override
-            public boolean followsExchanges() {
-                return delegate.followsExchanges();
+            public boolean observesExchanges() {
+                return delegate.observesExchanges();
             }
         };
     }
 
     @Override
-    public void began(Pattern pattern) {
+    public void started(Pattern pattern) {
         seen.add(pattern);
     }
 

@@ -4,7 +4,7 @@ package io.murmur.sim.run;
 @FunctionalInterface
 public interface Progress {
     /** Ignores progress. */
-    Progress UNSEEN = (round, roundsMax, holders, agents) -> {};
+    Progress NONE = (round, roundsMax, holders, agents) -> {};
 
     /**
      * Called after each round.

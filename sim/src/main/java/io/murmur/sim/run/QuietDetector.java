@@ -1,6 +1,6 @@
 package io.murmur.sim.run;
 
-import io.murmur.sim.engine.Figures;
+import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.engine.Swarm;
 
 /**
@@ -11,17 +11,17 @@ final class QuietDetector {
     private static final int SILENT_ROUNDS = 4;
 
     private final Swarm swarm;
-    private Figures figures;
+    private SwarmCounters figures;
     private long round;
 
     QuietDetector(Swarm swarm) {
         this.swarm = swarm;
-        this.figures = swarm.figures();
+        this.figures = swarm.counters();
     }
 
     /** Samples the counters after a round. */
     void poll() {
-        Figures now = swarm.figures();
+        SwarmCounters now = swarm.counters();
         if (now.entryDatagrams() > figures.entryDatagrams()) {
             figures = now;
             round = swarm.rounds();
@@ -39,7 +39,7 @@ final class QuietDetector {
     }
 
     /** Returns the swarm's counters after that round. */
-    Figures figures() {
+    SwarmCounters figures() {
         return figures;
     }
 }

@@ -41,7 +41,7 @@ final class Recovery {
         long round = swarm.rounds();
         List<Integer> open = new ArrayList<>();
         for (int number = 0; measured && number < recovered.length; number++) {
-            if (recovered[number] < 0 && round > faults.get(number).over()) {
+            if (recovered[number] < 0 && round > faults.get(number).recoveryStart()) {
                 open.add(number);
             }
         }
@@ -50,7 +50,7 @@ final class Recovery {
         }
         long heldBefore = tracker.heldBefore(swarm);
         for (int number : open) {
-            int over = faults.get(number).over();
+            int over = faults.get(number).recoveryStart();
             if (over <= heldBefore) {
                 recovered[number] = round - over;
             }
@@ -90,7 +90,7 @@ final class Recovery {
         for (int number = 0; within > 0 && number < recovered.length; number++) {
             if (recovered[number] < 0 || recovered[number] > within) {
                 String what = "fault " + number + " ended in round "
-                        + faults.get(number).over() + ", and the swarm "
+                        + faults.get(number).recoveryStart() + ", and the swarm "
                         + (recovered[number] < 0
                                 ? "never got over it"
                                 : "got over it after " + recovered[number] + " rounds, not " + within);

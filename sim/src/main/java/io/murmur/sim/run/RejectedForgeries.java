@@ -35,7 +35,7 @@ final class RejectedForgeries implements EventSink.Factory {
         }
 
         @Override
-        public boolean followsExchanges() {
+        public boolean observesExchanges() {
             return false;
         }
     }
@@ -43,10 +43,10 @@ final class RejectedForgeries implements EventSink.Factory {
     private boolean isRejection(Event event) {
         return switch (event) {
             case Event.Refuted _ -> true;
-            case Event.EntryIgnored ignored -> ignored.reason() == Event.Ignorance.FORGED;
-            case TreeEvent.Refused refused -> liars.contains(refused.from());
+            case Event.EntryIgnored ignored -> ignored.reason() == Event.IgnoreReason.FORGED;
+            case TreeEvent.Rejected refused -> liars.contains(refused.from());
             case TreeEvent.Elected elected ->
-                elected.event() instanceof ElectionEvent.Refused refused && liars.contains(refused.from());
+                elected.event() instanceof ElectionEvent.Rejected refused && liars.contains(refused.from());
             default -> false;
         };
     }

@@ -61,7 +61,7 @@ public record Result(
         @Nullable Costs costs,
         @Nullable Growth growth,
         TracingResult tracing,
-        Aftermath aftermath,
+        FaultSummary aftermath,
         List<Violation> violations) {
     /** Returns whether every invariant and expectation held. */
     public boolean passed() {

@@ -47,7 +47,7 @@ final class ResurrectionChecker {
 
     ResurrectionChecker(Swarm swarm) {
         this.swarm = swarm;
-        this.histories = new History[swarm.places()];
+        this.histories = new History[swarm.capacity()];
     }
 
     /**

@@ -18,11 +18,11 @@ record RunMonitors(UpdateTracker tracker, FalseDeaths falseDeaths, RejectedForge
     }
 
     /** Returns sinks that feed these monitors, the telemetry and the run's observer. */
-    EventSink.Factory sinks(Scenario scenario, EventSink.Factory telemetry, Chronicler observer) {
+    EventSink.Factory sinks(Scenario scenario, EventSink.Factory telemetry, RunObserver observer) {
         boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
         EventSink.Factory standard = patterns.wrap(standard(telemetry));
         EventSink.Factory all = liars ? both(standard, lies) : standard;
-        return observer.equals(Chronicler.NONE) ? all : both(all, observer);
+        return observer.equals(RunObserver.NONE) ? all : both(all, observer);
     }
 
     private static EventSink.Factory both(EventSink.Factory standard, EventSink.Factory additional) {
@@ -43,8 +43,8 @@ record RunMonitors(UpdateTracker tracker, FalseDeaths falseDeaths, RejectedForge
                 }
 
                 @Override
-                public boolean followsExchanges() {
-                    return signals.followsExchanges();
+                public boolean observesExchanges() {
+                    return signals.observesExchanges();
                 }
             };
         };

@@ -69,6 +69,6 @@ public record SavedRun(Path file, String version, Head head) {
         if (other.places() > other.agents()) {
             throw new SnapshotException("has no places for agents that join");
         }
-        return other.among(head.scenario);
+        return other.onSwarmOf(head.scenario);
     }
 }

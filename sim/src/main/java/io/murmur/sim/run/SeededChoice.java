@@ -47,7 +47,7 @@ final class SeededChoice {
 
     /** Returns a random ready member, or -1 if there is none. */
     int member(long randomBits) {
-        return member(randomBits, swarm.places());
+        return member(randomBits, swarm.capacity());
     }
 
     /** Returns a random ready member with an index below {@code bound}, or -1. */
@@ -73,7 +73,7 @@ final class SeededChoice {
 
     /** Returns up to {@code count} distinct ready members. */
     List<Integer> members(long randomBits, int count) {
-        return members(randomBits, count, swarm.places());
+        return members(randomBits, count, swarm.capacity());
     }
 
     /** Returns up to {@code count} distinct ready members with indices below {@code bound}. */
@@ -93,7 +93,7 @@ final class SeededChoice {
         List<Integer> members = area.isWorld() ? members(randomBits, count) : new ArrayList<>();
         if (members.size() < count) {
             Set<Integer> found = new HashSet<>(members);
-            IntStream.range(0, swarm.places())
+            IntStream.range(0, swarm.capacity())
                     .filter(index -> !found.contains(index) && area.contains(index) && ready(index))
                     .boxed()
                     .sorted(Comparator.comparingLong(index -> mix(randomBits, TRIES, index)))

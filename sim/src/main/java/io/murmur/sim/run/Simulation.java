@@ -11,13 +11,13 @@ import io.murmur.sim.check.SwarmView;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.EventSink;
-import io.murmur.sim.engine.Figures;
+import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.TracingResult;
-import io.murmur.sim.signal.Witness;
+import io.murmur.sim.signal.OperationTracer;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class Simulation {
     private final Swarm swarm;
     private final RunMonitors watchers;
     private final UpdateTracker tracker;
-    private final Chronicler observer;
+    private final RunObserver observer;
     private final WorkloadDriver writers;
     private final FaultInjector injector;
     private final ExpectationChecks checks;
@@ -56,12 +56,12 @@ public final class Simulation {
     private boolean writing;
     private long firstWriteRound;
     private boolean settled;
-    private Figures before;
+    private SwarmCounters before;
     private long wallNanos;
     private long cpuNanos;
     private Growth growth = Growth.NONE;
 
-    private Simulation(Scenario scenario, Options options, Swarm swarm, RunMonitors watchers, Chronicler observer) {
+    private Simulation(Scenario scenario, Options options, Swarm swarm, RunMonitors watchers, RunObserver observer) {
         this.scenario = scenario;
         this.options = options;
         this.swarm = swarm;
@@ -69,7 +69,7 @@ public final class Simulation {
         this.tracker = watchers.tracker();
         this.observer = observer;
         watchers.patterns().attach(swarm);
-        before = swarm.figures();
+        before = swarm.counters();
         quiet = new QuietDetector(swarm);
         ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
         writers = new WorkloadDriver(scenario.workload(), swarm, tracker, expiries);
@@ -80,7 +80,7 @@ public final class Simulation {
         boolean faults = !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
         sendRate = sendRate(scenario.hierarchy());
         checkers = new Checkers(
-                Bounds.of(settings, scenario.places(), scenario.network().lossMost(), faults, scenario.doubted())
+                Bounds.of(settings, scenario.places(), scenario.network().lossMax(), faults, scenario.degradesLocalHealth())
                         .withSlowness(
                                 (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
                 sendRate == null ? List.of() : List.of(sendRate));
@@ -94,53 +94,53 @@ public final class Simulation {
     }
 
     /** Runs a scenario to completion and returns its result. */
-    public static Result play(Scenario scenario, Options options, Progress progress) {
-        return play(scenario, options, progress, (first, count) -> EventSink.none());
+    public static Result run(Scenario scenario, Options options, Progress progress) {
+        return run(scenario, options, progress, (first, count) -> EventSink.none());
     }
 
     /** Runs a scenario and saves a checkpoint. */
-    public static Result play(Scenario scenario, Options options, Progress progress, Checkpointer checkpointer) {
-        Witness telemetry = Witness.silent((first, count) -> EventSink.none());
-        return play(scenario, options, progress, telemetry, Chronicler.NONE, checkpointer);
+    public static Result run(Scenario scenario, Options options, Progress progress, Checkpointer checkpointer) {
+        OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
+        return run(scenario, options, progress, telemetry, RunObserver.NONE, checkpointer);
     }
 
     /** Runs a scenario and passes every agent's events to {@code watchers}. */
-    public static Result play(Scenario scenario, Options options, Progress progress, EventSink.Factory watchers) {
-        return play(scenario, options, progress, Witness.silent(watchers));
+    public static Result run(Scenario scenario, Options options, Progress progress, EventSink.Factory watchers) {
+        return run(scenario, options, progress, OperationTracer.disabled(watchers));
     }
 
     /** Runs a scenario with telemetry. */
-    public static Result play(Scenario scenario, Options options, Progress progress, Witness telemetry) {
-        return play(scenario, options, progress, telemetry, Chronicler.NONE);
+    public static Result run(Scenario scenario, Options options, Progress progress, OperationTracer telemetry) {
+        return run(scenario, options, progress, telemetry, RunObserver.NONE);
     }
 
     /** Runs a scenario with telemetry and an observer. */
-    public static Result play(
-            Scenario scenario, Options options, Progress progress, Witness telemetry, Chronicler observer) {
-        return play(scenario, options, progress, telemetry, observer, Checkpointer.none());
+    public static Result run(
+            Scenario scenario, Options options, Progress progress, OperationTracer telemetry, RunObserver observer) {
+        return run(scenario, options, progress, telemetry, observer, Checkpointer.none());
     }
 
     /** Runs a scenario with telemetry and an observer, and saves a checkpoint. */
-    public static Result play(
+    public static Result run(
             Scenario scenario,
             Options options,
             Progress progress,
-            Witness telemetry,
-            Chronicler observer,
+            OperationTracer telemetry,
+            RunObserver observer,
             Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
         long heap = heap();
         Plan plan = plan(scenario, options);
         UpdateTracker tracker =
-                new UpdateTracker(scenario.steady() && scenario.workload().distinct(), observer);
+                new UpdateTracker(scenario.hasFixedPopulation() && scenario.workload().distinct(), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
-            observer.begins(swarm);
+            observer.onStart(swarm);
             simulation.runRounds(progress, checkpointer);
             Result result = simulation.result(startNanos, heap, telemetry);
             checkpointer.saveIfDue(simulation, swarm.rounds(), true);
-            observer.ends(swarm);
+            observer.onFinish(swarm);
             return result;
         }
     }
@@ -154,20 +154,20 @@ public final class Simulation {
             SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
         long heap = heap();
-        Witness telemetry = Witness.silent((first, count) -> EventSink.none());
+        OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
         ObjectGraph graph = Swarm.graph();
         try (Input from = saved.content(graph)) {
             graph.registerExternal(options);
-            graph.registerExternal(Chronicler.NONE);
+            graph.registerExternal(RunObserver.NONE);
             RunMonitors watchers = graph.read(from);
             Scenario old = saved.head().scenario();
             Plan plan = plan(old, next == null ? old : next, options);
             if (next != null) {
                 boolean counted =
-                        saved.head().whole() && next.steady() && next.workload().distinct();
-                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, Chronicler.NONE));
+                        saved.head().whole() && next.hasFixedPopulation() && next.workload().distinct();
+                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
             }
-            EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, Chronicler.NONE);
+            EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, RunObserver.NONE);
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
                 Simulation simulation = next == null ? graph.read(from) : startScenario(next, options, swarm, watchers);
                 watchers.patterns().attach(swarm);
@@ -182,7 +182,7 @@ public final class Simulation {
     private static Simulation startScenario(Scenario next, Options options, Swarm swarm, RunMonitors watchers) {
         swarm.startScenario();
         swarm.conditions(next.network().conditions(options.seed()));
-        Simulation simulation = new Simulation(next, options, swarm, watchers, Chronicler.NONE);
+        Simulation simulation = new Simulation(next, options, swarm, watchers, RunObserver.NONE);
         if (simulation.sendRate != null) {
             simulation.sendRate.resetBaseline(simulation.view);
         }
@@ -192,7 +192,7 @@ public final class Simulation {
     /** Writes a checkpoint, including the agents. Must be called between rounds. */
     void write(ObjectGraph graph, Output to, boolean over) {
         boolean whole = scenario.bootstrap() == Bootstrap.KNOWN
-                && IntStream.range(0, swarm.places())
+                && IntStream.range(0, swarm.capacity())
                         .allMatch(index -> UpdateTracker.live(swarm, index) == index < scenario.agents());
         graph.write(
                 to, new SavedRun.Head(scenario, options.seed(), swarm.plan().shardSize(), swarm.rounds(), over, whole));
@@ -239,14 +239,14 @@ public final class Simulation {
             checks.check(injector);
             recordGrowth();
             check();
-            observer.passed(swarm);
+            observer.onRound(swarm);
             progress.passed(swarm.rounds(), scenario.roundsMax(), tracker.holders(), tracker.live());
-            settled = swarm.rounds() > scenario.calmFrom() && checks.settled();
+            settled = swarm.rounds() > scenario.quiescentFrom() && checks.settled();
         }
     }
 
     private void round() {
-        long cpu = swarm.figures().cpuNanos();
+        long cpu = swarm.counters().cpuNanos();
         long wall = System.nanoTime();
         boolean injected = injector.inject();
         boolean wrote = writers.write();
@@ -256,14 +256,14 @@ public final class Simulation {
         if (wrote && !writing) {
             writing = true;
             firstWriteRound = swarm.rounds();
-            before = swarm.figures();
+            before = swarm.counters();
             wallNanos = 0;
         }
         swarm.settle();
         checkers.checkCheap(view); // the commands above count towards the previous interval
         swarm.advance();
         wallNanos += System.nanoTime() - wall;
-        cpuNanos += swarm.figures().cpuNanos() - cpu;
+        cpuNanos += swarm.counters().cpuNanos() - cpu;
     }
 
     /** Records when the groups and the tree were first complete. */
@@ -276,11 +276,11 @@ public final class Simulation {
         }
     }
 
-    private Growth.Landmark milestone() {
-        Figures now = swarm.figures();
+    private Growth.Milestone milestone() {
+        SwarmCounters now = swarm.counters();
         double agents = scenario.places();
-        return new Growth.Landmark(
-                swarm.rounds() - scenario.faultsOver(),
+        return new Growth.Milestone(
+                swarm.rounds() - scenario.faultsEnd(),
                 now.sent() / agents,
                 now.cpuNanos() / agents / NANOS_PER_MICRO,
                 wallNanos / NANOS);
@@ -294,22 +294,22 @@ public final class Simulation {
     }
 
     /** Returns the result. A tree may first run on until it is quiet, to measure the full cost of dissemination. */
-    private Result result(long startNanos, long heapBefore, Witness telemetry) {
+    private Result result(long startNanos, long heapBefore, OperationTracer telemetry) {
         checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
-        long mailBytes = swarm.figures().mailBytes();
+        long mailBytes = swarm.counters().mailBytes();
         double heapBytes = Math.max(0, heap() - heapBefore - mailBytes) * perAgent;
         if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
             checkers.check(view);
         }
-        Figures figures = swarm.figures();
+        SwarmCounters figures = swarm.counters();
         long elapsed = swarm.rounds();
         long hash = swarm.hash();
         List<Violation> missed = checks.violations();
         Costs costs = sendRate == null ? null : costs(sendRate);
         List<Violation> found = violations(missed);
         awaitRecovery();
-        TracingResult tracing = telemetry.account(swarm.figures().operations());
+        TracingResult tracing = telemetry.account(swarm.counters().operations());
         return new Result(
                 scenario.name(),
                 scenario.agents(),
@@ -347,12 +347,12 @@ public final class Simulation {
             swarm.settle();
             swarm.advance();
             recovery.check(injector);
-            observer.passed(swarm);
+            observer.onRound(swarm);
         }
     }
 
-    private Aftermath faultSummary() {
-        return new Aftermath(
+    private FaultSummary faultSummary() {
+        return new FaultSummary(
                 scenario.summary(),
                 checks.recovery().incidents(injector, swarm.rounds() >= scenario.roundsMax()),
                 tracker.written(),
@@ -368,7 +368,7 @@ public final class Simulation {
             check();
             checkers.checkCheap(view);
             checks.recovery().check(injector);
-            observer.passed(swarm);
+            observer.onRound(swarm);
         }
         double perAgent = 1.0 / scenario.places();
         return new Costs(
@@ -377,7 +377,7 @@ public final class Simulation {
                 (quiet.figures().payloads() - before.payloads()) * perAgent,
                 counted.datagramsPeak(),
                 counted.payloadsPeak(),
-                swarm.figures().events(EventKind.THROTTLED),
+                swarm.counters().events(EventKind.THROTTLED),
                 counted.payloadsMax());
     }
 

@@ -19,8 +19,8 @@ record TeeSink(EventSink primary, EventSink secondary) implements EventSink {
     }
 
     @Override
-    public boolean followsExchanges() {
-        return primary.followsExchanges() || secondary.followsExchanges();
+    public boolean observesExchanges() {
+        return primary.observesExchanges() || secondary.observesExchanges();
     }
 
     @Override

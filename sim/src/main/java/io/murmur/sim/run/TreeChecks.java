@@ -30,7 +30,7 @@ final class TreeChecks {
         HierarchySettings settings = swarm.plan().hierarchy();
         Map<Long, Integer> sizes = new HashMap<>();
         Set<Long> led = new HashSet<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Hierarchy hierarchy = UpdateTracker.live(swarm, index) ? hierarchy(index) : null;
             Descriptor group = hierarchy == null ? null : hierarchy.tree().unit(0);
             if (hierarchy != null && group == null) {
@@ -53,7 +53,7 @@ final class TreeChecks {
         Map<Long, Integer> sizes = new HashMap<>();
         Set<Long> led = new HashSet<>();
         Set<Long> tops = new HashSet<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             if (UpdateTracker.live(swarm, index)) {
                 TreeView view = view(index);
                 if (view == null || view.memberships().isEmpty() || view.cutOff()) {
@@ -78,7 +78,7 @@ final class TreeChecks {
         Regions regions = swarm.plan().conditions().regions();
         long near = 0;
         long all = 0;
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
             if (agent != null) {
                 int self = index;

@@ -24,7 +24,7 @@ final class UpdateTracker {
 
     private final SpreadLog log = new SpreadLog();
     private final boolean counted;
-    private final Chronicler observer;
+    private final RunObserver observer;
     private final List<Update> all = new ArrayList<>();
     private final List<Update> open = new ArrayList<>();
     private long holders;
@@ -103,7 +103,7 @@ final class UpdateTracker {
      * @param counted whether counting the agents that apply an update is sufficient
      * @param observer receives the number of holders of each update
      */
-    UpdateTracker(boolean counted, Chronicler observer) {
+    UpdateTracker(boolean counted, RunObserver observer) {
         this.counted = counted;
         this.observer = observer;
     }
@@ -130,7 +130,7 @@ final class UpdateTracker {
             update.holders = holders;
             update.spreadNanos = Math.max(0, log.lastNanos(update.number) - update.writtenNanos);
             update.lost = holders == 0 && !isHeldAsleep(swarm, update.entry);
-            observer.held(update.entry, holders, live);
+            observer.onSpread(update.entry, holders, live);
             for (int i = 0; i < SHARES.length; i++) {
                 if (update.reached[i] < 0 && holders >= Math.ceil(SHARES[i] * live) && holders > 0) {
                     update.reached[i] = swarm.rounds() - update.writtenRound;
@@ -142,7 +142,7 @@ final class UpdateTracker {
 
     /** Returns whether a suspended agent has the entry, and so will spread it when it resumes. */
     private static boolean isHeldAsleep(Swarm swarm, Entry entry) {
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = swarm.agent(index);
             if (agent != null
                     && swarm.running(index)
@@ -164,7 +164,7 @@ final class UpdateTracker {
 
     private static List<Cohort> cohorts(Swarm swarm) {
         Map<Hash, Cohort> cohorts = new LinkedHashMap<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = swarm.agent(index);
             if (agent != null && live(swarm, index)) {
                 cohorts.computeIfAbsent(agent.state().root(), root -> new Cohort(agent.state())).size++;

@@ -95,7 +95,7 @@ final class WorkloadDriver {
     }
 
     private void writeOpinions(long round) {
-        for (int agent = 0; agent < swarm.places(); agent++) {
+        for (int agent = 0; agent < swarm.capacity(); agent++) {
             if (swarm.running(agent) && !swarm.paused(agent) && opinions.writes(agent, round)) {
                 Write write = new Write(agent, opinions.key(agent), opinions.opinion(agent, round), false);
                 if (!tryWrite(write)) {
@@ -115,7 +115,7 @@ final class WorkloadDriver {
                 newest.merge(entry.key(), entry, (before, now) -> now.supersedes(before) ? now : before);
                 return true;
             }
-            case Outcome.Refused _ -> {
+            case Outcome.Rejected _ -> {
                 rejections++;
                 return false;
             }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class Chaos {
     /** The default number of agents. */
-    public static final int AGENTS_USUAL = 100;
+    public static final int AGENTS_DEFAULT = 100;
 
     private static final int FROM = 10;
     private static final int ROUNDS = 300;
@@ -39,7 +39,7 @@ public final class Chaos {
     }
 
     /** Returns the fault-free base scenario for chaos, in which applications write in every round. */
-    public static Scenario calm(int agents, int fanout, TimingKind timing, double loss) {
+    public static Scenario baseline(int agents, int fanout, TimingKind timing, double loss) {
         Scenario update = Scenario.update(agents, fanout, timing, loss);
         return new Scenario(
                 "chaos",
@@ -63,7 +63,7 @@ public final class Chaos {
      *
      * @param strength the fraction of the time and of the agents that each kind affects, above 0 and at most 1
      */
-    public static Scenario in(Scenario scenario, double strength, long seed) {
+    public static Scenario addTo(Scenario scenario, double strength, long seed) {
         Chaos chaos =
                 new Chaos(strength, seed, scenario.agents(), scenario.network().loss());
         for (int kind = 0; kind < KINDS; kind++) {

@@ -20,7 +20,7 @@ public sealed interface Fault {
      * Returns the round at which recovery can start: that of the last crash, restart, join or leave, or else
      * {@link #to}.
      */
-    default int over() {
+    default int recoveryStart() {
         return switch (this) {
             case Crash _, Restart _, Join _, Leave _ -> to() - 1;
             default -> to();
@@ -41,7 +41,7 @@ public sealed interface Fault {
     }
 
     /** Returns whether the fault drops or delays datagrams. */
-    default boolean severs() {
+    default boolean disruptsDelivery() {
         return switch (this) {
             case Partition _, CutOff _, Loss _, Sleep _, Slow _ -> true;
             case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _ -> false;

@@ -33,8 +33,8 @@ public record Network(double loss, double duplication, double reordering, Latenc
     }
 
     /** Returns the loss rate of the worst link. */
-    public double lossMost() {
-        return 1 - (1 - loss) * (1 - regions.ways().lossMost());
+    public double lossMax() {
+        return 1 - (1 - loss) * (1 - regions.ways().lossMax());
     }
 
     /** Returns the 99th percentile latency of the slowest link. */

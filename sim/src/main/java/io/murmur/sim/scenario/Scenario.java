@@ -5,7 +5,7 @@ import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
@@ -150,7 +150,7 @@ public record Scenario(
         int end = longer.stream().mapToInt(Fault::to).max().orElse(0);
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.places = number;
-        copy.roundsMax = roundsMax + Math.max(0, end - calmFrom());
+        copy.roundsMax = roundsMax + Math.max(0, end - quiescentFrom());
         copy.faults = longer;
         return copy.build();
     }
@@ -167,7 +167,7 @@ public record Scenario(
      * Returns this scenario applied to the running swarm of another, whose size, topology, timing, seed, settings,
      * latency and regions it adopts.
      */
-    public Scenario among(Scenario others) {
+    public Scenario onSwarmOf(Scenario others) {
         Network links = others.network;
         return new Scenario(
                 name,
@@ -231,7 +231,7 @@ public record Scenario(
             return tuned;
         }
         GossipSettings gossip = tuned.gossip().withQuiet(0, QUIET_NANOS);
-        Allowance allowance = tree.spread().allowance(gossip.intervalNanos());
+        SendBudget allowance = tree.spread().allowance(gossip.intervalNanos());
         return new Settings(gossip, tuned.membership(), tuned.limits(), allowance, tuned.leaveNanos());
     }
 
@@ -253,7 +253,7 @@ public record Scenario(
     }
 
     /** Returns whether the set of running agents never changes. */
-    public boolean steady() {
+    public boolean hasFixedPopulation() {
         return bootstrap == Bootstrap.KNOWN && faults.stream().noneMatch(Fault::changesPopulation);
     }
 
@@ -261,10 +261,10 @@ public record Scenario(
      * Returns whether agents may miss enough acknowledgements to doubt their own health (Lifeguard). That happens if
      * datagrams are lost or delayed, if half of all agents crash, or if members are Byzantine.
      */
-    public boolean doubted() {
+    public boolean degradesLocalHealth() {
         double crashes = faults.stream().mapToDouble(this::crashes).sum();
-        return network.lossMost() > 0
-                || faults.stream().anyMatch(fault -> fault.severs() || fault instanceof Fault.Lie)
+        return network.lossMax() > 0
+                || faults.stream().anyMatch(fault -> fault.disruptsDelivery() || fault instanceof Fault.Lie)
                 || 2 * crashes >= agents;
     }
 
@@ -282,12 +282,12 @@ public record Scenario(
     }
 
     /** Returns the first round after all faults. */
-    public int faultsOver() {
+    public int faultsEnd() {
         return faults.stream().mapToInt(Fault::to).max().orElse(0);
     }
 
     /** Returns the round at which all writes and faults have finished. */
-    public int calmFrom() {
-        return Math.max(faultsOver(), workload.writesAny() ? workload.to() : 0);
+    public int quiescentFrom() {
+        return Math.max(faultsEnd(), workload.writesAny() ? workload.to() : 0);
     }
 }

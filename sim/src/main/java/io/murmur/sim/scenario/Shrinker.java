@@ -41,7 +41,7 @@ public final class Shrinker {
     private Shrinker(Scenario failing, Predicate<Scenario> fails, BooleanSupplier timedOut) {
         this.fails = fails;
         this.timedOut = timedOut;
-        this.tailRounds = failing.roundsMax() - failing.calmFrom();
+        this.tailRounds = failing.roundsMax() - failing.quiescentFrom();
         this.tree = ScenarioKeys.ROOT.write(failing);
         tree.remove(ScenarioKeys.SUMMARY.name()); // it would describe faults that have been removed
         this.smallest = failing;
@@ -75,11 +75,11 @@ public final class Shrinker {
         }
         try {
             Scenario scenario = read(changed);
-            if (tailRounds >= 0 && scenario.calmFrom() + tailRounds < scenario.roundsMax()) {
-                changed.put(ScenarioKeys.ROUNDS.name(), scenario.calmFrom() + tailRounds);
+            if (tailRounds >= 0 && scenario.quiescentFrom() + tailRounds < scenario.roundsMax()) {
+                changed.put(ScenarioKeys.ROUNDS.name(), scenario.quiescentFrom() + tailRounds);
                 scenario = read(changed);
             }
-            int left = scenario.roundsMax() - scenario.calmFrom();
+            int left = scenario.roundsMax() - scenario.quiescentFrom();
             boolean tailPreserved = tailRounds < 0 ? left < 0 : left >= tailRounds;
             if (!tailPreserved || !fails.test(scenario)) {
                 return false;

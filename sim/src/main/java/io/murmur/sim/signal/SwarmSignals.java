@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Converts the events of all agents to telemetry. Every event is counted, and selected events become spans. Each shard
  * counts separately, and the metrics are the sums.
  */
-public final class SwarmSignals implements Witness, AutoCloseable {
+public final class SwarmSignals implements OperationTracer, AutoCloseable {
     private final RunIdentity identity;
     private final SpanSelection selection;
     private final SpanAccounting accounting;
@@ -45,7 +45,7 @@ public final class SwarmSignals implements Witness, AutoCloseable {
         accounting = new SpanAccounting(selection.mode(), exporter(otlp, spans), identity::agent);
         ThreadHistograms histograms = new ThreadHistograms(identity.partitions());
         pipeline = receiver == null
-                ? Pipeline.own(identity.swarm(), accounting, histograms, reader)
+                ? Pipeline.local(identity.swarm(), accounting, histograms, reader)
                 : Pipeline.otlp(receiver, identity.swarm(), accounting, histograms);
         partitions = Telemetry.forThreads(histograms, pipeline.openTelemetry(), selection.policy(), identity.seed());
     }

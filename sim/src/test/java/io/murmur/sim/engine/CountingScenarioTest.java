@@ -52,7 +52,7 @@ class CountingScenarioTest {
     private static final int GIVEN_UP = 160;
 
     private final Map<Integer, TreeEvent> responses = new ConcurrentHashMap<>();
-    private final Queue<TreeEvent.Refused> refused = new ConcurrentLinkedQueue<>();
+    private final Queue<TreeEvent.Rejected> refused = new ConcurrentLinkedQueue<>();
 
     private Swarm formed(int agents) {
         Scenario scenario = Scenario.update(agents, 0, TimingKind.LOCKSTEP, 0).withTopology(Topology.HIERARCHICAL);
@@ -69,8 +69,8 @@ class CountingScenarioTest {
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             switch (event) {
                 case TreeEvent.Counted counted -> responses.put(counted.number(), counted);
-                case TreeEvent.Uncounted uncounted -> responses.put(uncounted.number(), uncounted);
-                case TreeEvent.Refused refusal -> refused.add(refusal);
+                case TreeEvent.CountTimedOut uncounted -> responses.put(uncounted.number(), uncounted);
+                case TreeEvent.Rejected refusal -> refused.add(refusal);
                 default -> {}
             }
         });
@@ -160,7 +160,7 @@ class CountingScenarioTest {
     }
 
     private static long holders(Swarm swarm, long root) {
-        return IntStream.range(0, swarm.places())
+        return IntStream.range(0, swarm.capacity())
                 .filter(index -> root(swarm, index) == root)
                 .count();
     }
@@ -235,16 +235,16 @@ class CountingScenarioTest {
             advance(swarm, REPORTED);
             int number = request(swarm, 150);
             Summary forged = new Summary(9, 1, 0, 0, 0, 0, 0, false);
-            swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number + 1, 1, 1, forged)));
-            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.Counted(number, 1, 1, forged)));
+            swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.CountResponse(number + 1, 1, 1, forged)));
+            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.CountResponse(number, 1, 1, forged)));
             assertEquals(
                     List.of(
-                            new TreeEvent.Refused(swarm.population().id(0), TreeEvent.Reason.UNASKED),
-                            new TreeEvent.Refused(swarm.population().id(77), TreeEvent.Reason.UNASKED)),
+                            new TreeEvent.Rejected(swarm.population().id(0), TreeEvent.Reason.UNASKED),
+                            new TreeEvent.Rejected(swarm.population().id(77), TreeEvent.Reason.UNASKED)),
                     List.copyOf(refused));
             Contact accomplice = new Contact(swarm.population().id(77), Population.address(77));
             int sent = swarm.sent(150);
-            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.Pointer(number, accomplice)));
+            swarm.inject(150, 77, datagram(swarm, 77, new TreeMessage.CountRedirect(number, accomplice)));
             assertEquals(3, refused.size());
             assertEquals(sent, swarm.sent(150), "an unsolicited redirect triggers no request");
             assertNull(responses.get(number));
@@ -261,10 +261,10 @@ class CountingScenarioTest {
             int number = request(swarm, 150);
             advance(swarm, 2);
             for (Summary forged : List.of(Summary.NONE, new Summary(9, 0, 0, 0, 0, 0, 0, false))) {
-                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number, 1, 1, forged)));
+                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.CountResponse(number, 1, 1, forged)));
             }
             Summary fair = new Summary(9, 1, 0, 0, 0, 0, 0, false);
-            swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Counted(number, 0, 1, fair)));
+            swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.CountResponse(number, 0, 1, fair)));
             assertEquals(3, refused.size());
             refused.forEach(one -> assertEquals(TreeEvent.Reason.DOES_NOT_ADD_UP, one.reason()));
         }
@@ -280,8 +280,8 @@ class CountingScenarioTest {
             int sent = swarm.sent(150);
             for (int i = 200; i < 240; i++) {
                 Contact named = new Contact(swarm.population().id(i), Population.address(i));
-                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Pointer(number, named)));
-                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.Pointer(number, named)));
+                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.CountRedirect(number, named)));
+                swarm.inject(150, 0, datagram(swarm, 0, new TreeMessage.CountRedirect(number, named)));
             }
             assertEquals(15, swarm.sent(150) - sent, "in addition to the first request");
             assertEquals(0, refused.size());

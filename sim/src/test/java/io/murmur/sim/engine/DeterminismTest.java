@@ -31,7 +31,7 @@ class DeterminismTest {
                 disturb(swarm, round, conditions);
                 swarm.advance();
             }
-            assertTrue(swarm.figures().events(EventKind.ENTRY_APPLIED) > AGENTS, "something spread");
+            assertTrue(swarm.counters().events(EventKind.ENTRY_APPLIED) > AGENTS, "something spread");
             return swarm.hash();
         }
     }

@@ -97,7 +97,7 @@ class RestartScenarioTest {
     }
 
     private static List<Long> groups(Swarm swarm) {
-        return IntStream.range(0, swarm.places())
+        return IntStream.range(0, swarm.capacity())
                 .mapToObj(index -> group(swarm, index))
                 .toList();
     }
@@ -107,14 +107,14 @@ class RestartScenarioTest {
     }
 
     private static boolean holds(Swarm swarm, int index, Scope scope) {
-        Hash place = scope.place(KEY, new Hasher());
+        Hash place = scope.position(KEY, new Hasher());
         return agent(swarm, index).state().get(place) != null;
     }
 
     /** Asserts that each group has one acting leader, and that every agent is in contact with the root. */
     private static void assertLed(Swarm swarm) {
         Map<Long, Integer> acting = new LinkedHashMap<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             TreeView.GroupView membership = view(swarm, index).memberships().getFirst();
             acting.merge(membership.group(), membership.acts(swarm.nowNanos()) ? 1 : 0, Integer::sum);
             assertEquals(Lifecycle.READY, agent(swarm, index).lifecycle(), "agent " + index);

@@ -63,7 +63,7 @@ class TreeFormationScenarioTest {
 
     private static Map<Long, List<Integer>> groups(Swarm swarm) {
         Map<Long, List<Integer>> groups = new LinkedHashMap<>();
-        for (int index = 0; index < swarm.places(); index++) {
+        for (int index = 0; index < swarm.capacity(); index++) {
             TreeView view = view(swarm, index);
             assertFalse(view.memberships().isEmpty(), "agent " + index + " has no group");
             groups.computeIfAbsent(view.memberships().getFirst().group(), group -> new ArrayList<>())

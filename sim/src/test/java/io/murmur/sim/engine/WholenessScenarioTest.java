@@ -60,7 +60,7 @@ class WholenessScenarioTest {
                         formation.orphanNanos(),
                         formation.nearNanos(),
                         forgetNanos,
-                        formation.tellings(),
+                        formation.ordersMax(),
                         formation.relays()),
                 lan.priority(),
                 lan.intervalNanos());
@@ -100,11 +100,11 @@ class WholenessScenarioTest {
     }
 
     private static @Nullable Entry held(Swarm swarm, int index, byte[] key) {
-        return agent(swarm, index).state().get(Scope.SWARM.place(key, new Hasher()));
+        return agent(swarm, index).state().get(Scope.SWARM.position(key, new Hasher()));
     }
 
     private static boolean whole(Swarm swarm, int index) {
-        return ((Hierarchy) agent(swarm, index).extension()).isWhole();
+        return ((Hierarchy) agent(swarm, index).extension()).allGroupsReachable();
     }
 
     private static List<Integer> running(Swarm swarm) {

@@ -13,7 +13,7 @@ import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
-import io.murmur.sim.signal.Witness;
+import io.murmur.sim.signal.OperationTracer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -80,11 +80,11 @@ class LivePageScenarioTest {
     private static void play(LivePage page, int agents, long seed) {
         Scenario update = Scenario.update(agents, 3, TimingKind.LOCKSTEP, 0);
         RunRecorder recorder = new RunRecorder(List.of(page.listener()), update);
-        Simulation.play(
+        Simulation.run(
                 update,
                 new Options(seed, 2, 0),
-                Progress.UNSEEN,
-                Witness.silent((first, count) -> (agent, nowNanos, event) -> {}),
+                Progress.NONE,
+                OperationTracer.disabled((first, count) -> (agent, nowNanos, event) -> {}),
                 recorder);
     }
 

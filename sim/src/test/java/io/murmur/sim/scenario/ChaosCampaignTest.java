@@ -20,11 +20,11 @@ class ChaosCampaignTest {
     @ParameterizedTest
     @CsvSource({"0.1, LOCKSTEP", "0.4, LOCKSTEP", "0.1, NETWORK"})
     void theSwarmRecoversWithEverySeed(double strength, TimingKind timing) {
-        Scenario calm = Chaos.calm(12, 3, timing, 0);
+        Scenario calm = Chaos.baseline(12, 3, timing, 0);
         List<String> failed = LongStream.rangeClosed(1, SEEDS)
                 .parallel()
                 .mapToObj(seed ->
-                        Simulation.play(Chaos.in(calm, strength, seed), new Options(seed, 1, 0), Progress.UNSEEN))
+                        Simulation.run(Chaos.addTo(calm, strength, seed), new Options(seed, 1, 0), Progress.NONE))
                 .filter(result -> !result.passed())
                 .map(result -> "seed " + result.options().seed() + ": " + result.violations())
                 .toList();

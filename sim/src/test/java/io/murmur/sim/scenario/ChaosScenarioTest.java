@@ -14,19 +14,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Chaos has the requested strength and is reproducible from its seed. */
 class ChaosScenarioTest {
-    private static final Scenario CALM = Chaos.calm(20, 3, TimingKind.LOCKSTEP, 0);
+    private static final Scenario CALM = Chaos.baseline(20, 3, TimingKind.LOCKSTEP, 0);
 
     @Test
     void theSeedDeterminesTheFaults() {
-        assertEquals(Chaos.in(CALM, 0.1, 4), Chaos.in(CALM, 0.1, 4));
-        assertNotEquals(Chaos.in(CALM, 0.1, 4), Chaos.in(CALM, 0.1, 5));
+        assertEquals(Chaos.addTo(CALM, 0.1, 4), Chaos.addTo(CALM, 0.1, 4));
+        assertNotEquals(Chaos.addTo(CALM, 0.1, 4), Chaos.addTo(CALM, 0.1, 5));
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {0.05, 0.3, 1})
     void sleepFaultsGetTheRequestedShareOfTimeAndAgents(double strength) {
         for (long seed = 1; seed <= 20; seed++) {
-            List<Fault.Sleep> sleeps = Chaos.in(CALM, strength, seed).faults().stream()
+            List<Fault.Sleep> sleeps = Chaos.addTo(CALM, strength, seed).faults().stream()
                     .filter(Fault.Sleep.class::isInstance)
                     .map(Fault.Sleep.class::cast)
                     .toList();
@@ -40,9 +40,9 @@ class ChaosScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void theSwarmRecoversFromChaos(long seed) {
-        Scenario chaos = Chaos.in(CALM, 0.2, seed);
+        Scenario chaos = Chaos.addTo(CALM, 0.2, seed);
         assertEquals(
                 List.of(),
-                Simulation.play(chaos, new Options(seed, 1, 0), Progress.UNSEEN).violations());
+                Simulation.run(chaos, new Options(seed, 1, 0), Progress.NONE).violations());
     }
 }

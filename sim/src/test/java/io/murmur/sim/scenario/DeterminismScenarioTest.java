@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DeterminismScenarioTest {
     private static long hash(Scenario scenario, long seed, int threads, int shardSize) {
-        return Simulation.play(scenario, new Options(seed, threads, shardSize), Progress.UNSEEN)
+        return Simulation.run(scenario, new Options(seed, threads, shardSize), Progress.NONE)
                 .runHash();
     }
 

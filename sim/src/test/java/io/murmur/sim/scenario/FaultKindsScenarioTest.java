@@ -36,8 +36,8 @@ class FaultKindsScenarioTest {
                   - {kind: leave, at: 2, count: 3, inTurn: true, every: 10, times: 4}
                   - {kind: restart, at: 8, every: 10, times: 4}
                 """);
-        Result result = Simulation.play(
-                rolling, new Options(1, 1, 0), Progress.UNSEEN, (first, count) -> (agent, nowNanos, event) -> {
+        Result result = Simulation.run(
+                rolling, new Options(1, 1, 0), Progress.NONE, (first, count) -> (agent, nowNanos, event) -> {
                     if (event instanceof Event.LifecycleChanged(Lifecycle now) && now == Lifecycle.LEFT) {
                         left.merge(agent, 1, Integer::sum);
                     }
@@ -55,8 +55,8 @@ class FaultKindsScenarioTest {
                 faults: [{kind: crash, at: 2, count: 100}]
                 expectations: {deadKnownWithinRounds: 200}
                 """);
-        Result result = Simulation.play(
-                half, new Options(1, 1, 0), Progress.UNSEEN, (first, count) -> (agent, nowNanos, event) -> {
+        Result result = Simulation.run(
+                half, new Options(1, 1, 0), Progress.NONE, (first, count) -> (agent, nowNanos, event) -> {
                     if (event instanceof Event.MemberChanged changed
                             && changed.member().status() == Status.DEAD) {
                         dead.add(changed.member().id());
@@ -69,13 +69,13 @@ class FaultKindsScenarioTest {
     /** Byzantine agents declare others dead, alter entries and claim false roots. */
     @Test
     void theSwarmRejectsByzantineClaimsAndRecovers() {
-        Result result = Simulation.play(parse("""
+        Result result = Simulation.run(parse("""
                 agents: 20
                 roundsMax: 200
                 workload: {from: 0, to: 40}
                 faults: [{kind: lie, from: 2, to: 40, count: 4}]
                 expectations: {recoveredWithinRounds: 30, writesSurvive: true}
-                """), new Options(1, 1, 0), Progress.UNSEEN);
+                """), new Options(1, 1, 0), Progress.NONE);
         assertEquals(List.of(), result.violations());
         assertTrue(result.aftermath().lies() > 1_000, result.aftermath()::toString);
         assertTrue(result.aftermath().refused() > 100, result.aftermath()::toString);
@@ -85,7 +85,7 @@ class FaultKindsScenarioTest {
     @Test
     void aRegionalFaultAffectsOnlyItsRegion() {
         Set<Integer> left = new ConcurrentSkipListSet<>();
-        Result result = Simulation.play(
+        Result result = Simulation.run(
                 parse("""
                 agents: 12
                 roundsMax: 60
@@ -95,7 +95,7 @@ class FaultKindsScenarioTest {
                   - {kind: leave, at: 2, region: europe}
                   - {kind: restart, at: 8}
                   - {kind: loss, from: 12, to: 20, region: [asia]}
-                """), new Options(1, 1, 0), Progress.UNSEEN, (first, count) -> (agent, nowNanos, event) -> {
+                """), new Options(1, 1, 0), Progress.NONE, (first, count) -> (agent, nowNanos, event) -> {
                     if (event instanceof Event.LifecycleChanged(Lifecycle now) && now == Lifecycle.LEFT) {
                         left.add(agent);
                     }
@@ -108,14 +108,14 @@ class FaultKindsScenarioTest {
     /** No peer receives the write before all machines sleep, so only a sleeping agent has it. */
     @Test
     void aWriteIsNotLostWhileItsHolderSleeps() {
-        Result result = Simulation.play(parse("""
+        Result result = Simulation.run(parse("""
                 agents: 10
                 roundsMax: 100
                 workload: {from: 5, perRound: 1}
                 faults:
                   - {kind: loss, from: 5, to: 8, share: 1}
                   - {kind: sleep, from: 6, to: 12, count: 10}
-                """), new Options(1, 1, 0), Progress.UNSEEN);
+                """), new Options(1, 1, 0), Progress.NONE);
         assertEquals(1, result.updates().held());
         assertTrue(result.updates().max() > 6, result.updates()::toString);
     }
@@ -126,13 +126,13 @@ class FaultKindsScenarioTest {
      * @param disks an additional disk fault, or an empty string
      */
     private static long lostByACrashOfAll(String disks) {
-        Result result = Simulation.play(parse("""
+        Result result = Simulation.run(parse("""
                 agents: 5
                 workload: {from: 0, to: 9}
                 faults:
                   - {kind: crash, at: 15, count: 5}
                   - {kind: restart, at: 17, kept: true}
-                """ + disks), new Options(1, 1, 0), Progress.UNSEEN);
+                """ + disks), new Options(1, 1, 0), Progress.NONE);
         assertEquals(10, result.aftermath().written());
         return result.aftermath().lost();
     }
@@ -164,8 +164,8 @@ class FaultKindsScenarioTest {
                 faults: [{kind: %s, from: 5, to: 60, count: 3}]
                 expectations: {recoveredWithinRounds: 20, writesSurvive: true}
                 """.formatted(kind));
-        Result result = Simulation.play(
-                scenario, new Options(1, 1, 0), Progress.UNSEEN, (first, count) -> (agent, nowNanos, event) -> {
+        Result result = Simulation.run(
+                scenario, new Options(1, 1, 0), Progress.NONE, (first, count) -> (agent, nowNanos, event) -> {
                     if (event instanceof Event.MemberChanged changed
                             && changed.member().status() == Status.DEAD) {
                         dead.add(changed.member().id());

@@ -20,7 +20,7 @@ class LongCutsScenarioTest {
 
     private static void assertNothingIsLost(LongStream seeds, LongFunction<Scenario> scenario) {
         List<String> failed = seeds.parallel()
-                .mapToObj(seed -> Simulation.play(scenario.apply(seed), new Options(seed, 1, 0), Progress.UNSEEN))
+                .mapToObj(seed -> Simulation.run(scenario.apply(seed), new Options(seed, 1, 0), Progress.NONE))
                 .filter(result -> !result.passed())
                 .map(result -> "seed " + result.options().seed() + ": " + result.violations())
                 .toList();

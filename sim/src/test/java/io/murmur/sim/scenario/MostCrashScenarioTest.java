@@ -31,7 +31,7 @@ class MostCrashScenarioTest {
     void theSurvivorsDetectAllCrashesInTime(long seed) {
         assertEquals(
                 List.of(),
-                Simulation.play(SCENARIO, new Options(seed, 1, 0), Progress.UNSEEN)
+                Simulation.run(SCENARIO, new Options(seed, 1, 0), Progress.NONE)
                         .violations());
     }
 }

@@ -21,7 +21,7 @@ class OracleScenarioTest {
     void theProtocolSpreadsAsTheModelDoes(int agents, int seeds) {
         Scenario scenario = Scenario.update(agents, FANOUT, TimingKind.LOCKSTEP, 0);
         double protocol = IntStream.range(0, seeds)
-                .mapToLong(seed -> Simulation.play(scenario, new Options(seed, 1, 0), Progress.UNSEEN)
+                .mapToLong(seed -> Simulation.run(scenario, new Options(seed, 1, 0), Progress.NONE)
                         .rounds()
                         .p100())
                 .average()

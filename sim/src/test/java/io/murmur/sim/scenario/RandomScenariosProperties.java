@@ -23,7 +23,7 @@ class RandomScenariosProperties {
     }
 
     private static Result play(Scenario scenario, int threads, int shardSize) {
-        return Simulation.play(scenario, new Options(scenario.seed(), threads, shardSize), Progress.UNSEEN);
+        return Simulation.run(scenario, new Options(scenario.seed(), threads, shardSize), Progress.NONE);
     }
 
     private static void assertPasses(Scenario scenario) {

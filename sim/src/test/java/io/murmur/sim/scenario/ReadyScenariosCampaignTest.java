@@ -29,7 +29,7 @@ class ReadyScenariosCampaignTest {
         Scenario scenario = ScenarioReader.read(name);
         List<String> failed = LongStream.rangeClosed(1, SEEDS)
                 .parallel()
-                .mapToObj(seed -> Simulation.play(scenario, new Options(seed, 1, 0), Progress.UNSEEN))
+                .mapToObj(seed -> Simulation.run(scenario, new Options(seed, 1, 0), Progress.NONE))
                 .filter(result -> !result.passed())
                 .map(result -> "seed " + result.options().seed() + ": " + result.violations())
                 .toList();
@@ -58,7 +58,7 @@ class ReadyScenariosCampaignTest {
     })
     void everyInvariantAndExpectationHoldsInLargerSwarms(String name, int agents) {
         Scenario scenario = ScenarioReader.read(name).withAgents(agents);
-        Result result = Simulation.play(scenario, new Options(scenario.seed(), 2, 0), Progress.UNSEEN);
+        Result result = Simulation.run(scenario, new Options(scenario.seed(), 2, 0), Progress.NONE);
         assertTrue(
                 result.passed(),
                 () -> "replay: ./murmur sim --scenario " + name + " --agents " + agents + "; " + result.violations());

@@ -34,7 +34,7 @@ class ReadyScenariosScenarioTest {
     @MethodSource("ready")
     void everyInvariantAndExpectationHolds(String name) {
         Scenario scenario = ScenarioReader.read(name);
-        Result result = Simulation.play(scenario, new Options(scenario.seed(), 2, 0), Progress.UNSEEN);
+        Result result = Simulation.run(scenario, new Options(scenario.seed(), 2, 0), Progress.NONE);
         assertTrue(
                 result.passed(),
                 () -> "seed " + scenario.seed() + "; replay: ./murmur sim --scenario " + name + " --seed "
@@ -45,8 +45,8 @@ class ReadyScenariosScenarioTest {
     @Test
     void agentsThatRestartTogetherDoNotResurrectDeletedKeys() {
         for (long seed : new long[] {6, 65, 90}) {
-            Result result = Simulation.play(
-                    ScenarioReader.read("delete-and-collect"), new Options(seed, 2, 0), Progress.UNSEEN);
+            Result result = Simulation.run(
+                    ScenarioReader.read("delete-and-collect"), new Options(seed, 2, 0), Progress.NONE);
             assertEquals(List.of(), result.violations(), "seed " + seed);
         }
     }
@@ -56,9 +56,9 @@ class ReadyScenariosScenarioTest {
     void busyWritersAreRejected() {
         Scenario busy = ScenarioReader.read("busy-writers");
         AtomicLong rejected = new AtomicLong();
-        Simulation.play(
-                busy, new Options(busy.seed(), 2, 0), Progress.UNSEEN, (first, count) -> (agent, nowNanos, event) -> {
-                    if (event instanceof Event.WriteRefused) {
+        Simulation.run(
+                busy, new Options(busy.seed(), 2, 0), Progress.NONE, (first, count) -> (agent, nowNanos, event) -> {
+                    if (event instanceof Event.WriteRejected) {
                         rejected.incrementAndGet();
                     }
                 });
@@ -76,7 +76,7 @@ class ReadyScenariosScenarioTest {
                 expectations:
                   convergedWithinRounds: 10
                 """);
-        Result result = Simulation.play(cut, new Options(1, 1, 0), Progress.UNSEEN);
+        Result result = Simulation.run(cut, new Options(1, 1, 0), Progress.NONE);
         assertFalse(result.passed());
         List<String> broken =
                 result.violations().stream().map(each -> each.invariant()).toList();
@@ -88,7 +88,7 @@ class ReadyScenariosScenarioTest {
     @Test
     void anUpdateThatDoesNotReachAllLiveAgentsInTimeIsReported() {
         Result result =
-                Simulation.play(ScenarioReader.parse("cut", "cut.yaml", """
+                Simulation.run(ScenarioReader.parse("cut", "cut.yaml", """
                 agents: 1000
                 topology: hierarchical
                 roundsMax: 30
@@ -98,7 +98,7 @@ class ReadyScenariosScenarioTest {
                 expectations:
                   heldByAllLive: false
                   heldWithinRounds: 12
-                """), new Options(1, 1, 0), Progress.UNSEEN);
+                """), new Options(1, 1, 0), Progress.NONE);
         assertEquals(
                 List.of("heldWithinRounds"),
                 result.violations().stream().map(each -> each.invariant()).toList());
@@ -108,7 +108,7 @@ class ReadyScenariosScenarioTest {
     @Test
     void anUpdateLostWithItsHoldersIsReported() {
         Result result =
-                Simulation.play(ScenarioReader.parse("dies", "dies.yaml", """
+                Simulation.run(ScenarioReader.parse("dies", "dies.yaml", """
                 agents: 1000
                 topology: hierarchical
                 roundsMax: 20
@@ -119,7 +119,7 @@ class ReadyScenariosScenarioTest {
                 expectations:
                   heldByAllLive: false
                   heldWithinRounds: 5
-                """), new Options(1, 1, 0), Progress.UNSEEN);
+                """), new Options(1, 1, 0), Progress.NONE);
         assertEquals(
                 List.of("heldWithinRounds"),
                 result.violations().stream().map(each -> each.invariant()).toList());
@@ -141,7 +141,7 @@ class ReadyScenariosScenarioTest {
                   deadKnownWithinRounds: 60
                   allKnownWithinRounds: 60
                 """);
-        Result result = Simulation.play(scenario, new Options(1, 2, 0), Progress.UNSEEN);
+        Result result = Simulation.run(scenario, new Options(1, 2, 0), Progress.NONE);
         assertEquals(List.of(), result.violations());
     }
 
@@ -155,8 +155,8 @@ class ReadyScenariosScenarioTest {
     @Test
     void stoppingAtFullDeliveryDoesNotChangeTheRounds() {
         Scenario lossy = ScenarioReader.read("tree-lossy-5");
-        Result quiet = Simulation.play(lossy, new Options(1, 2, 0), Progress.UNSEEN);
-        Result held = Simulation.play(lossy, new Options(1, 2, 0, Options.End.HELD), Progress.UNSEEN);
+        Result quiet = Simulation.run(lossy, new Options(1, 2, 0), Progress.NONE);
+        Result held = Simulation.run(lossy, new Options(1, 2, 0, Options.End.HELD), Progress.NONE);
 
         assertEquals(quiet.rounds(), held.rounds());
         assertEquals(-1, Objects.requireNonNull(held.costs()).roundsUntilQuiet());

@@ -40,13 +40,13 @@ class RegionsScenarioTest {
     private static double lost(int sender, int receiver) {
         int lost = 0;
         for (int i = 0; i < DATAGRAMS; i++) {
-            lost += NETWORK.loses(NETWORK.luck(sender, i), sender, receiver) ? 1 : 0;
+            lost += NETWORK.loses(NETWORK.randomBits(sender, i), sender, receiver) ? 1 : 0;
         }
         return (double) lost / DATAGRAMS;
     }
 
     private static long millis(int sender, int receiver) {
-        return NETWORK.latencyNanos(NETWORK.luck(sender, 1), sender, receiver, false) / MILLI;
+        return NETWORK.latencyNanos(NETWORK.randomBits(sender, 1), sender, receiver, false) / MILLI;
     }
 
     @Test
@@ -72,7 +72,7 @@ class RegionsScenarioTest {
 
     @Test
     void anUpdateReachesAllRegions() {
-        Result result = Simulation.play(WORLD, new Options(1, 2, 0), Progress.UNSEEN);
+        Result result = Simulation.run(WORLD, new Options(1, 2, 0), Progress.NONE);
         assertTrue(result.passed(), () -> result.violations().toString());
     }
 
@@ -86,6 +86,6 @@ class RegionsScenarioTest {
                 """);
         assertEquals(
                 List.of(),
-                Simulation.play(far, new Options(1, 1, 0), Progress.UNSEEN).violations());
+                Simulation.run(far, new Options(1, 1, 0), Progress.NONE).violations());
     }
 }

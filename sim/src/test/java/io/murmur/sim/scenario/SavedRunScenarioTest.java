@@ -54,18 +54,18 @@ class SavedRunScenarioTest {
     void aResumedRunHasTheSameResult(String name) {
         Scenario scenario = ScenarioReader.read(name);
         Path file = directory.resolve(name);
-        int middle = 1 + scenario.calmFrom() / 2;
-        Result uninterrupted = Simulation.play(
+        int middle = 1 + scenario.quiescentFrom() / 2;
+        Result uninterrupted = Simulation.run(
                 scenario,
                 new Options(scenario.seed(), 1, 64),
-                Progress.UNSEEN,
+                Progress.NONE,
                 new Checkpointer(file, VERSION, middle));
         SavedRun saved = SavedRun.open(file, VERSION);
         assertEquals(middle, saved.head().round());
         int threads =
                 scenario.timing() == TimingKind.LOCKSTEP ? 2 : 1; // network timing has thousands of barriers a second
         Result resumed = Simulation.resume(
-                saved, null, new Options(scenario.seed(), threads, 64), Progress.UNSEEN, Checkpointer.none());
+                saved, null, new Options(scenario.seed(), threads, 64), Progress.NONE, Checkpointer.none());
         assertTrue(uninterrupted.elapsedRounds() > middle, "nothing was left to do");
         assertEquals(uninterrupted.runHash(), resumed.runHash());
         assertEquals(uninterrupted.updates(), resumed.updates());

@@ -45,7 +45,7 @@ class ScenarioWriterTest {
                 ScenarioReader.READY.stream().map(ScenarioReader::read),
                 Stream.of(
                         ScenarioReader.parse("world", "world.yaml", WORLD),
-                        Chaos.in(ScenarioReader.read("calm"), 0.3, 5)));
+                        Chaos.addTo(ScenarioReader.read("calm"), 0.3, 5)));
     }
 
     @ParameterizedTest

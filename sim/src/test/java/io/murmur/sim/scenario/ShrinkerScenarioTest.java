@@ -35,7 +35,7 @@ class ShrinkerScenarioTest {
             """);
 
     private static Set<String> broken(Scenario scenario) {
-        return Simulation.play(scenario, new Options(scenario.seed(), 1, 0), Progress.UNSEEN).violations().stream()
+        return Simulation.run(scenario, new Options(scenario.seed(), 1, 0), Progress.NONE).violations().stream()
                 .map(Violation::invariant)
                 .collect(Collectors.toSet());
     }

@@ -67,7 +67,7 @@ class SwarmSignalsTest {
         int partitions = (scenario.places() + options.shardSize() - 1) / options.shardSize();
         RunIdentity subject = new RunIdentity(scenario.name(), options.seed(), partitions);
         try (SwarmSignals signals = new SwarmSignals(subject, selection, null, recorder)) {
-            Result result = Simulation.play(scenario, options, Progress.UNSEEN, signals);
+            Result result = Simulation.run(scenario, options, Progress.NONE, signals);
             return new Traced(result, recorder.spans());
         }
     }
@@ -98,7 +98,7 @@ class SwarmSignalsTest {
     @MethodSource("swarmsAndSelections")
     void operationsAndSpansAddUpAndTheRunStaysTheSame(Scenario scenario, SpanSelection selection) {
         Traced traced = play(scenario, selection);
-        Result silent = Simulation.play(scenario, OPTIONS, Progress.UNSEEN);
+        Result silent = Simulation.run(scenario, OPTIONS, Progress.NONE);
 
         assertEquals(List.of(), traced.tracing().discrepancies());
         assertEquals(silent.violations(), traced.result().violations());

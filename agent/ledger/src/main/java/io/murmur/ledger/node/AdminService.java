@@ -7,7 +7,7 @@ import io.murmur.ledger.backup.ReplicaAdmin;
 import io.murmur.ledger.link.AdminRequest;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.request.ShardLanes;
@@ -77,7 +77,7 @@ final class AdminService implements AdminLinks.Agents {
         return node.agents()
                 .alive()
                 .filter(agent -> agent.ledger().equals(charter.ledger()))
-                .map(AgentCard::peer)
+                .map(MemberRecord::peer)
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerSwarm;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class AgentTable {
 
     /** A member record, and when its agent last became alive or dead. */
-    record Seen(AgentCard member, Bytes encoded, boolean alive, long sinceNanos) {
+    record Seen(MemberRecord member, Bytes encoded, boolean alive, long sinceNanos) {
         Duration age() {
             return Duration.ofNanos(System.nanoTime() - sinceNanos);
         }
@@ -47,13 +47,13 @@ final class AgentTable {
     }
 
     /** Reads the swarm's records, and publishes this agent's if it is missing or stale. Called by one thread. */
-    void refresh(AgentCard own) {
+    void refresh(MemberRecord own) {
         long now = System.nanoTime();
         Map<String, Seen> next = new TreeMap<>();
         for (LedgerSwarm.Announced agent : swarm.agents()) {
             read(agent, now).ifPresent(seen -> next.merge(agent.name(), seen, (one, other) -> one.alive ? one : other));
         }
-        Bytes encoded = Bytes.of(AgentCard.FORMAT.encode(own));
+        Bytes encoded = Bytes.of(MemberRecord.FORMAT.encode(own));
         Seen shown = next.put(own.peer().name(), new Seen(own, encoded, true, now));
         boolean missing = shown == null || !shown.encoded.equals(encoded);
         if (!encoded.equals(announced) || (missing && now - announcedNanos > REPEAT_NANOS)) {
@@ -77,9 +77,9 @@ final class AgentTable {
     private Optional<Seen> read(LedgerSwarm.Announced agent, long now) {
         Seen old = byName.get(agent.name());
         try {
-            AgentCard card = old != null && old.encoded.equals(agent.card())
+            MemberRecord card = old != null && old.encoded.equals(agent.card())
                     ? old.member
-                    : AgentCard.FORMAT.decode(agent.card().toArray());
+                    : MemberRecord.FORMAT.decode(agent.card().toArray());
             long since = old != null && old.alive == agent.alive() ? old.sinceNanos : now;
             return Optional.of(new Seen(card, agent.card(), agent.alive(), since))
                     .filter(_ -> card.peer().name().equals(agent.name()));
@@ -114,7 +114,7 @@ final class AgentTable {
         return byName.values();
     }
 
-    Stream<AgentCard> alive() {
+    Stream<MemberRecord> alive() {
         return all().stream().filter(Seen::alive).map(Seen::member);
     }
 
@@ -123,7 +123,7 @@ final class AgentTable {
         return all().stream()
                 .map(Seen::member)
                 .filter(card -> card.ledger().equals(ledger) && card.shards().contains(shard))
-                .map(AgentCard::peer)
+                .map(MemberRecord::peer)
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package io.murmur.ledger.node;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.placement.ShardPlacement;
@@ -32,7 +32,7 @@ final class LedgerFounding {
      * Makes one attempt. Returns what the agent is waiting for, which is meaningful only if it still has no charter.
      */
     String advance() throws IOException {
-        List<AgentCard> members =
+        List<MemberRecord> members =
                 node.agents().alive().filter(agent -> !agent.ledger().isEmpty()).toList();
         if (!members.isEmpty()) {
             LedgerPeer peer = members.get(ThreadLocalRandom.current().nextInt(members.size()))
@@ -42,7 +42,7 @@ final class LedgerFounding {
         if (layout.founders().isEmpty()) {
             return "no agent of the swarm has a ledger, and this one knows no founders";
         }
-        List<AgentCard> founders = node.agents()
+        List<MemberRecord> founders = node.agents()
                 .alive()
                 .filter(agent -> layout.founders().contains(agent.peer().name()))
                 .toList();
@@ -55,9 +55,9 @@ final class LedgerFounding {
         return first.equals(node.self().name()) ? found(founders) : "it waits for " + first + " to found it";
     }
 
-    private String found(List<AgentCard> founders) throws IOException {
+    private String found(List<MemberRecord> founders) throws IOException {
         PeerRequest.Pledge request = new PeerRequest.Pledge(node.self().id(), layout);
-        for (AgentCard founder : founders) {
+        for (MemberRecord founder : founders) {
             PeerReply reply =
                     founder.peer().equals(node.self()) ? pledge(request) : node.call(founder.peer(), 0, request);
             if (!(reply instanceof PeerReply.Done)) {

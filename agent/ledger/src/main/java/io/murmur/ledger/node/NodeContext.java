@@ -6,7 +6,7 @@ import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.ReplicaAssignment;
 import java.time.Duration;
@@ -27,8 +27,8 @@ record NodeContext(
         return file.self();
     }
 
-    AgentCard ownRecord() {
-        return new AgentCard(
+    MemberRecord ownRecord() {
+        return new MemberRecord(
                 self(),
                 settings.zone(),
                 file.ledger(),

@@ -3,7 +3,7 @@ package io.murmur.ledger.node;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.placement.ShardPlacement;
@@ -83,7 +83,7 @@ final class ShardMover {
      * dead for {@code replaceAfter}, so that a restart moves nothing.
      */
     private List<LedgerPeer> plan(List<LedgerPeer> members, Set<LedgerPeer> silent) {
-        Map<String, AgentCard> eligible = new TreeMap<>();
+        Map<String, MemberRecord> eligible = new TreeMap<>();
         for (AgentTable.Seen seen : node.agents().all()) {
             LedgerPeer peer = seen.member().peer();
             if (members.contains(peer)
@@ -93,10 +93,10 @@ final class ShardMover {
             }
         }
         for (LedgerPeer member : members) {
-            AgentCard agent = eligible.get(member.name());
+            MemberRecord agent = eligible.get(member.name());
             // An unresponsive member whose agent has a new disk will never return, so it is replaced at once.
             if (agent == null || (!agent.peer().equals(member) && !silent.contains(member))) {
-                eligible.put(member.name(), new AgentCard(member, "", charter.ledger(), List.of(), List.of()));
+                eligible.put(member.name(), new MemberRecord(member, "", charter.ledger(), List.of(), List.of()));
             }
         }
         eligible.values().removeIf(agent -> excluded.containsKey(agent.peer()));

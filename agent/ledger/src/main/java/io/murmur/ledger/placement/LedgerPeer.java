@@ -5,7 +5,7 @@ package io.murmur.ledger.placement;
  *
  * @param id the agent's name, a tilde, and a random number that lives as long as the agent's directory. An agent that
  *     has lost its disk is therefore a new member, with no claim to its old votes.
- * @param address the address when this value was created; the {@link AgentCard} has the current one
+ * @param address the address when this value was created; the {@link MemberRecord} has the current one
  */
 public record LedgerPeer(String id, String address) {
 

@@ -25,22 +25,22 @@ public final class ShardPlacement {
     private ShardPlacement() {}
 
     /** Returns the members of each shard: {@code replicas} of them, unless there are fewer agents. */
-    public static List<List<LedgerPeer>> plan(Collection<AgentCard> agents, int shards, int replicas) {
+    public static List<List<LedgerPeer>> plan(Collection<MemberRecord> agents, int shards, int replicas) {
         int share = Math.max(1, shards * replicas / Math.max(1, agents.size()));
         Map<LedgerPeer, Integer> loads = new HashMap<>();
         List<List<LedgerPeer>> plan = new ArrayList<>();
         for (int shard = 0; shard < shards; shard++) {
             String salt = shard + "/";
-            List<AgentCard> free = new ArrayList<>(agents);
+            List<MemberRecord> free = new ArrayList<>(agents);
             List<String> zones = new ArrayList<>();
             List<LedgerPeer> members = new ArrayList<>();
-            Comparator<AgentCard> bestFirst = Comparator.<AgentCard>comparingInt(
+            Comparator<MemberRecord> bestFirst = Comparator.<MemberRecord>comparingInt(
                             agent -> agent.zone().isEmpty() ? 0 : Collections.frequency(zones, agent.zone()))
                     .thenComparingInt(agent -> Math.max(share - 1, loads.getOrDefault(agent.peer(), 0)))
                     .thenComparingLong(
                             agent -> ~Sharding.hash(salt + agent.peer().name()));
             while (members.size() < replicas && !free.isEmpty()) {
-                AgentCard best = Collections.min(free, bestFirst);
+                MemberRecord best = Collections.min(free, bestFirst);
                 free.remove(best);
                 zones.add(best.zone());
                 members.add(best.peer());

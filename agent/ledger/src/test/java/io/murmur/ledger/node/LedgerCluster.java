@@ -16,7 +16,7 @@ import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.exchange.ExchangeMachine;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
@@ -145,7 +145,7 @@ public final class LedgerCluster implements AutoCloseable {
     }
 
     LedgerPeer peer(String name) {
-        return AgentCard.FORMAT
+        return MemberRecord.FORMAT
                 .decode(requireNonNull(cards.get(name)).card().toArray())
                 .peer();
     }

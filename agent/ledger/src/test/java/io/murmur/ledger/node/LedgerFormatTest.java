@@ -10,7 +10,7 @@ import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.LogBatch;
 import io.murmur.ledger.state.ShardCommand;
@@ -72,7 +72,7 @@ class LedgerFormatTest {
                         LogBatch.class,
                         SnapshotPiece.class,
                         MemberFile.Promises.class,
-                        AgentCard.class,
+                        MemberRecord.class,
                         PeerRequest.class,
                         PeerReply.class)
                 .forEach(type -> describe(type, lines));

@@ -15,9 +15,9 @@ import net.jqwik.api.Property;
 
 class ShardPlacementProperties {
 
-    private static List<AgentCard> agents(long seed, int count, int zones) {
+    private static List<MemberRecord> agents(long seed, int count, int zones) {
         return IntStream.range(0, count)
-                .mapToObj(i -> new AgentCard(
+                .mapToObj(i -> new MemberRecord(
                         new LedgerPeer(seed + "-" + i + "~0", ""),
                         zones == 0 ? "" : "z" + i % zones,
                         "",
@@ -28,7 +28,7 @@ class ShardPlacementProperties {
 
     @Property(tries = 50)
     void nineAgentsInThreeZonesGetOneReplicaEachInAnyOrder(@ForAll long seed) {
-        List<AgentCard> agents = agents(seed, 9, 3);
+        List<MemberRecord> agents = agents(seed, 9, 3);
         var plan = ShardPlacement.plan(agents, 3, 3);
         assertEquals(plan, ShardPlacement.plan(agents.reversed(), 3, 3));
         assertEquals(9, plan.stream().flatMap(List::stream).distinct().count());
@@ -36,7 +36,7 @@ class ShardPlacementProperties {
                 3,
                 agents.stream()
                         .filter(agent -> members.contains(agent.peer()))
-                        .map(AgentCard::zone)
+                        .map(MemberRecord::zone)
                         .distinct()
                         .count()));
     }
@@ -44,7 +44,7 @@ class ShardPlacementProperties {
     @Property(tries = 50)
     void loadsAreNearlyEven(@ForAll long seed) {
         Random random = new Random(seed);
-        List<AgentCard> agents = agents(seed, random.nextInt(3, 15), 0);
+        List<MemberRecord> agents = agents(seed, random.nextInt(3, 15), 0);
         List<LedgerPeer> placed = ShardPlacement.plan(agents, random.nextInt(1, 20), 3).stream()
                 .flatMap(List::stream)
                 .toList();
@@ -56,9 +56,9 @@ class ShardPlacementProperties {
     void aSwapLeavesAQuorumEvenIfTheNewcomerFails(@ForAll long seed) {
         Random random = new Random(seed);
         int replicas = random.nextInt(3, 8);
-        List<AgentCard> agents = agents(seed, 12, 0);
+        List<MemberRecord> agents = agents(seed, 12, 0);
         List<LedgerPeer> members = new ArrayList<>(
-                agents.stream().limit(replicas).map(AgentCard::peer).toList());
+                agents.stream().limit(replicas).map(MemberRecord::peer).toList());
         Set<LedgerPeer> silent = new HashSet<>(members.subList(random.nextInt(1, replicas + 1), replicas));
         boolean hadQuorum = 2 * silent.size() < replicas;
         var planned = ShardPlacement.plan(

@@ -78,7 +78,7 @@ public class PatternBench implements SwarmPatterns.Listener {
     }
 
     @Override
-    public void began(Pattern pattern) {
+    public void started(Pattern pattern) {
         seen++;
     }
 

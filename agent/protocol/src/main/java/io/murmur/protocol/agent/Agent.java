@@ -1,7 +1,7 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.KeyEnds;
-import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.PublicKeyContent;
@@ -11,7 +11,7 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Timer;
@@ -46,7 +46,7 @@ public final class Agent {
     public static final int LEAVE_ATTEMPTS = 10;
 
     /** The send time of a datagram that carries no timestamp. */
-    public static final long UNTOLD = 0;
+    public static final long NO_TIMESTAMP = 0;
 
     private final AgentContext local;
     private final Settings settings;
@@ -99,27 +99,27 @@ public final class Agent {
 
     /** Handles a datagram that carries no timestamp. */
     public void receive(long nowNanos, Address from, byte[] bytes, int offset, int length) {
-        receive(nowNanos, from, UNTOLD, bytes, offset, length);
+        receive(nowNanos, from, NO_TIMESTAMP, bytes, offset, length);
     }
 
     /**
      * Handles a datagram. Malformed datagrams are reported and dropped.
      *
-     * @param sentMillis the sender's wall clock in Unix milliseconds, or {@link #UNTOLD}
+     * @param sentMillis the sender's wall clock in Unix milliseconds, or {@link #NO_TIMESTAMP}
      */
     public void receive(long nowNanos, Address from, long sentMillis, byte[] bytes, int offset, int length) {
         local.now(nowNanos);
         DatagramReader datagram = local.tools().reader();
         Malformed malformed = datagram.read(bytes, offset, length);
         if (malformed != null) {
-            local.observe(new Event.DatagramRefused(from, malformed));
+            local.observe(new Event.DatagramRejected(from, malformed));
         } else if (datagram.sender() == local.id()) {
             if (!local.lifecycle().leaving()) {
                 membership.onOwnId(datagram, from);
                 followUp();
             }
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
-            if (sentMillis > UNTOLD && sentMillis <= Version.MILLIS_MAX) {
+            if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX) {
                 local.clockSkew().onTimestamp(datagram.sender(), sentMillis);
                 writes.repairVersions();
             }
@@ -238,7 +238,7 @@ public final class Agent {
 
     // --- application commands --------------------------------------------------------------------------------------
 
-    /** Returns false while writes would be rejected as {@link Refusal#BUSY}. */
+    /** Returns false while writes would be rejected as {@link WriteRejection#BUSY}. */
     public boolean ready() {
         return gossip.ready();
     }
@@ -272,8 +272,8 @@ public final class Agent {
     /** Writes an entry, optionally with a lifetime. */
     public Outcome write(long nowNanos, EntryDraft draft, @Nullable CreationContext context) {
         return switch (write(nowNanos, List.of(draft), context)) {
-            case JointOutcome.Written(List<Entry> entries) -> new Outcome.Written(entries.getFirst());
-            case JointOutcome.Refused(Refusal reason, int _) -> new Outcome.Refused(reason);
+            case BatchOutcome.Written(List<Entry> entries) -> new Outcome.Written(entries.getFirst());
+            case BatchOutcome.Rejected(WriteRejection reason, int _) -> new Outcome.Rejected(reason);
         };
     }
 
@@ -282,7 +282,7 @@ public final class Agent {
      *
      * @param drafts no two may have the same key and scope
      */
-    public JointOutcome write(long nowNanos, List<EntryDraft> drafts, @Nullable CreationContext context) {
+    public BatchOutcome write(long nowNanos, List<EntryDraft> drafts, @Nullable CreationContext context) {
         local.now(nowNanos);
         return finishWrite(writes.write(drafts, context));
     }
@@ -318,15 +318,15 @@ public final class Agent {
     }
 
     /** Responds to another agent's query. */
-    public void answer(long nowNanos, Inquiry query, Bytes response) {
+    public void respond(long nowNanos, QueryHeader query, Bytes response) {
         local.now(nowNanos);
         gossip.contents().responses().respond(query, response);
     }
 
     /** Asks a member to resend its response to one of this agent's queries. */
-    public void remind(long nowNanos, Inquiry query, Member member) {
+    public void requestResponse(long nowNanos, QueryHeader query, Member member) {
         local.now(nowNanos);
-        gossip.contents().responses().request(member.address(), query.answerOf(member.id()));
+        gossip.contents().responses().request(member.address(), query.responseId(member.id()));
     }
 
     /** Replaces the seed list. */
@@ -345,7 +345,7 @@ public final class Agent {
      * Restores the dead members that were persisted before a restart. Peers cannot be relied on for this, because they
      * may all have restarted too.
      */
-    public void await(long nowNanos, List<Departure> dead) {
+    public void restoreDead(long nowNanos, List<Departure> dead) {
         local.now(nowNanos);
         membership.restoreDead(dead);
         followUp();
@@ -418,7 +418,7 @@ public final class Agent {
     }
 
     /** Returns the expiry index of {@link #state}. Readers must use it to hide expired entries. */
-    public KeyEnds ends() {
+    public ExpiryIndex expiries() {
         return writes.expiries();
     }
 
@@ -444,7 +444,7 @@ public final class Agent {
      * Returns the number of confirmed replicas of a local write, including this agent. A newer entry for the same key
      * counts. Below {@code wanted}, more peers are queried; their responses count in the next call.
      */
-    public int holders(long nowNanos, Entry entry, int wanted) {
+    public int replicas(long nowNanos, Entry entry, int wanted) {
         local.now(nowNanos);
         return gossip.replicas().count(entry, wanted);
     }

@@ -1,10 +1,10 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.ending.KeyExpirer;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -33,9 +33,9 @@ final class BatchWriter {
     }
 
     /** @param drafts no two may have the same key and scope */
-    JointOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
+    BatchOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
         for (int i = 0; i < drafts.size(); i++) {
-            Refusal rejection = writes.rejection(drafts.get(i));
+            WriteRejection rejection = writes.rejection(drafts.get(i));
             if (rejection != null) {
                 return rejected(rejection, i);
             }
@@ -44,10 +44,10 @@ final class BatchWriter {
         List<Entry> all = new ArrayList<>(drafts.size());
         for (EntryDraft draft : drafts) {
             Entry entry = records.entry(draft);
-            if (!entry.isByOwnerOfKey()) {
-                return rejected(Refusal.KEY_OWNER, written.size());
+            if (!entry.isAuthorised()) {
+                return rejected(WriteRejection.KEY_OWNER, written.size());
             }
-            if (draft.lifetime().ends()) {
+            if (draft.lifetime().expires()) {
                 all.add(records.expiryRecord(
                         entry,
                         draft.lifetime())); // the record goes first, so that no agent sees the entry as permanent
@@ -56,10 +56,10 @@ final class BatchWriter {
             written.add(entry);
         }
         if (!fit(all)) {
-            return rejected(Refusal.FULL, 0);
+            return rejected(WriteRejection.FULL, 0);
         }
         all.forEach(entry -> writes.apply(entry, context));
-        return new JointOutcome.Written(List.copyOf(written));
+        return new BatchOutcome.Written(List.copyOf(written));
     }
 
     /**
@@ -68,17 +68,17 @@ final class BatchWriter {
      */
     Map<Hash, Lifetime> lifetimesAhead() {
         Map<Hash, Lifetime> ahead = new LinkedHashMap<>();
-        KeyEnds expiries = writes.expiries();
+        ExpiryIndex expiries = writes.expiries();
         local.state().trie().forEach(entry -> {
-            boolean expiring = expiries.endMillis(entry) > 0 || expiries.isAsOwner(entry);
+            boolean expiring = expiries.expiryMillis(entry) > 0 || expiries.expiresWithOwner(entry);
             if (expiring && entry.owner() == local.id() && !local.clock().accepts(entry.version(), local.wallNanos())) {
-                long ttlMillis = expiries.endMillis(entry) == 0
+                long ttlMillis = expiries.expiryMillis(entry) == 0
                         ? 0
                         : Math.clamp(
-                                expiries.endMillis(entry) - Version.millis(entry.version()),
+                                expiries.expiryMillis(entry) - Version.millis(entry.version()),
                                 Lifetime.MILLIS_MIN,
                                 Lifetime.MILLIS_MAX);
-                ahead.put(entry.key(), new Lifetime(ttlMillis, expiries.isAsOwner(entry)));
+                ahead.put(entry.key(), new Lifetime(ttlMillis, expiries.expiresWithOwner(entry)));
             }
         });
         return ahead;
@@ -122,8 +122,8 @@ final class BatchWriter {
                 .toList();
     }
 
-    private JointOutcome rejected(Refusal reason, int draft) {
+    private BatchOutcome rejected(WriteRejection reason, int draft) {
         writes.rejected(reason);
-        return new JointOutcome.Refused(reason, draft);
+        return new BatchOutcome.Rejected(reason, draft);
     }
 }

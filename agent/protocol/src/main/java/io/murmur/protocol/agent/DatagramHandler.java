@@ -30,7 +30,7 @@ final class DatagramHandler {
      */
     void handle(DatagramReader datagram, Address from) {
         boolean own = isOfOwnGroup(datagram);
-        Reply reply = local.tools().reply().begin(local, from, own ? datagram.reach() : Scope.SWARM);
+        Reply reply = local.tools().reply().reset(local, from, own ? datagram.reach() : Scope.SWARM);
         if (!own) {
             extension.receivedFromOtherGroup(datagram, reply);
         }
@@ -83,7 +83,7 @@ final class DatagramHandler {
             case Message.Fetch fetch -> gossip.contents().serve(fetch, reply);
             case Message.Chunk chunk -> gossip.onChunk(chunk, reply, datagram.sender());
             case Message.Join join -> {
-                if (!extension.answersJoin(join, datagram, reply)) {
+                if (!extension.handlesJoin(join, datagram, reply)) {
                     membership.onJoin(join, isOfOwnGroup(datagram), reply);
                 }
             }

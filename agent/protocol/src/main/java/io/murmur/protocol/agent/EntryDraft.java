@@ -21,13 +21,13 @@ public record EntryDraft(Bytes key, Content content, Scope scope, Lifetime lifet
     public record Value(Bytes bytes) implements Content {}
 
     /** A reference to a value that is too large to store inline. */
-    public record LongValue(Hash hash, long length) implements Content {}
+    public record LargeValue(Hash hash, long length) implements Content {}
 
     /** A deletion of the key. */
     public record Deletion() implements Content {}
 
     public EntryDraft {
-        if (lifetime.ends() && (scope == Scope.AGENT || content instanceof Deletion)) {
+        if (lifetime.expires() && (scope == Scope.AGENT || content instanceof Deletion)) {
             throw new IllegalArgumentException("deletions and agent-scoped entries cannot expire");
         }
     }
@@ -42,7 +42,7 @@ public record EntryDraft(Bytes key, Content content, Scope scope, Lifetime lifet
         byte[] name = key.toArray();
         return switch (content) {
             case Value(Bytes bytes) -> Entry.put(origin, name, bytes.toArray(), hasher);
-            case LongValue(Hash hash, long length) -> Entry.reference(origin, name, hash, length, hasher);
+            case LargeValue(Hash hash, long length) -> Entry.reference(origin, name, hash, length, hasher);
             case Deletion() -> Entry.tombstone(origin, name, hasher);
         };
     }

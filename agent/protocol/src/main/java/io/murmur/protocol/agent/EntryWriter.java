@@ -1,6 +1,6 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.ending.KeyExpirer;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.gossip.Gossip;
@@ -10,7 +10,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -64,7 +64,7 @@ final class EntryWriter {
 
     Outcome put(byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
         if (value.length > settings.limits().valueBytesMax()) {
-            return rejected(Refusal.VALUE_SIZE);
+            return rejected(WriteRejection.VALUE_SIZE);
         }
         return write(
                 key,
@@ -83,10 +83,10 @@ final class EntryWriter {
 
     /** Returns why a draft must be rejected now, or null. Does not check capacity or key ownership. */
     @Nullable
-    Refusal rejection(EntryDraft draft) {
+    WriteRejection rejection(EntryDraft draft) {
         boolean tooLong = draft.content() instanceof EntryDraft.Value(Bytes value)
                 && value.length() > settings.limits().valueBytesMax();
-        return tooLong ? Refusal.VALUE_SIZE : rejection(draft.key().length(), draft.scope());
+        return tooLong ? WriteRejection.VALUE_SIZE : rejection(draft.key().length(), draft.scope());
     }
 
     /** Returns whether an entry could be written now, capacity aside. */
@@ -94,38 +94,38 @@ final class EntryWriter {
         return rejection(entry.keyBytes().length, entry.scope()) == null;
     }
 
-    private @Nullable Refusal rejection(int keyLength, Scope scope) {
+    private @Nullable WriteRejection rejection(int keyLength, Scope scope) {
         if (keyLength == 0 || keyLength > settings.limits().keyBytesMax()) {
-            return Refusal.KEY_SIZE;
+            return WriteRejection.KEY_SIZE;
         }
         if (local.lifecycle() == Lifecycle.SILENT) {
-            return Refusal.IDENTITY;
+            return WriteRejection.IDENTITY;
         }
         if (local.lifecycle().leaving()) {
-            return Refusal.LEAVING;
+            return WriteRejection.LEAVING;
         }
         if (!gossip.ready()) {
-            return Refusal.BUSY;
+            return WriteRejection.BUSY;
         }
         boolean tooFarBehind = scope != Scope.AGENT
                 && local.clockSkewOrNull() != null
                 && local.clockSkew().tooFarBehind();
-        return tooFarBehind ? Refusal.CLOCK : null;
+        return tooFarBehind ? WriteRejection.CLOCK : null;
     }
 
     private Outcome write(byte[] key, Scope scope, @Nullable CreationContext context, Function<Origin, Entry> entry) {
-        Refusal rejection = rejection(key.length, scope);
+        WriteRejection rejection = rejection(key.length, scope);
         if (rejection != null) {
             return rejected(rejection);
         }
         Entry unsealed = entry.apply(new Origin(local.clock().tick(local.wallNanos()), local.id(), scope));
-        if (!unsealed.isByOwnerOfKey()) {
-            return rejected(Refusal.KEY_OWNER);
+        if (!unsealed.isAuthorised()) {
+            return rejected(WriteRejection.KEY_OWNER);
         }
         Entry sealed = signer.sealed(unsealed);
         State target = scope == Scope.AGENT ? home : local.state();
         if (target.judge(sealed) != Verdict.FRESH) {
-            return rejected(Refusal.FULL);
+            return rejected(WriteRejection.FULL);
         }
         apply(sealed, context);
         return new Outcome.Written(sealed);
@@ -140,7 +140,7 @@ final class EntryWriter {
         }
     }
 
-    JointOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
+    BatchOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
         return batchWriter().write(drafts, context);
     }
 
@@ -156,9 +156,9 @@ final class EntryWriter {
         return known;
     }
 
-    KeyEnds expiries() {
+    ExpiryIndex expiries() {
         KeyExpirer expirer = gossip.merger().expirer();
-        return expirer == null ? KeyEnds.NONE : expirer.expiries();
+        return expirer == null ? ExpiryIndex.NONE : expirer.expiries();
     }
 
     /** Handles the expiry timer. */
@@ -225,7 +225,7 @@ final class EntryWriter {
         VersionRepair repair = new VersionRepair(local, signer, aheadNanos / 1_000_000);
         Map<Hash, Lifetime> lifetimes =
                 expiries().size() == 0 ? new LinkedHashMap<>() : batchWriter().lifetimesAhead();
-        KeyEnds expiries = expiries();
+        ExpiryIndex expiries = expiries();
         local.state(repair.of(local.state()));
         home = repair.of(home);
         local.clock().reset(Math.max(VersionRepair.last(local.state()), VersionRepair.last(home)));
@@ -238,11 +238,11 @@ final class EntryWriter {
         return true;
     }
 
-    private void dropped(Entry entry, Entry copy, KeyEnds expiries) {
-        if (!copy.isByOwnerOfKey()) {
+    private void dropped(Entry entry, Entry copy, ExpiryIndex expiries) {
+        if (!copy.isAuthorised()) {
             extension.dropped(entry);
-        } else if (expiries.endMillis(entry) == 0
-                && !expiries.isAsOwner(entry)) { // a copy of an expiring entry would never expire
+        } else if (expiries.expiryMillis(entry) == 0
+                && !expiries.expiresWithOwner(entry)) { // a copy of an expiring entry would never expire
             if (awaited == null) {
                 awaited = new AwaitedCorrections(local, signer);
             }
@@ -257,8 +257,8 @@ final class EntryWriter {
         }
     }
 
-    Outcome rejected(Refusal reason) {
-        local.observe(new Event.WriteRefused(reason));
-        return new Outcome.Refused(reason);
+    Outcome rejected(WriteRejection reason) {
+        local.observe(new Event.WriteRejected(reason));
+        return new Outcome.Rejected(reason);
     }
 }

@@ -1,7 +1,7 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.EndNote;
-import io.murmur.protocol.ending.EndNote.Fields;
+import io.murmur.protocol.ending.ExpiryRecord;
+import io.murmur.protocol.ending.ExpiryRecord.Fields;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.AgentContext;
@@ -64,7 +64,7 @@ final class ExpiryRecordBuilder {
                         .supersedes(entry);
         long deletion =
                 reusesVersion ? 0 : Version.of(expiry == 0 ? local.nowMillis() + retentionMillis / 2 : expiry, 0);
-        return expiryRecord(entry, new Fields(entry.version(), lifetime.asOwner(), expiry, deletion));
+        return expiryRecord(entry, new Fields(entry.version(), lifetime.withOwner(), expiry, deletion));
     }
 
     /** Returns the tombstone for an obsolete expiry record. */
@@ -77,12 +77,12 @@ final class ExpiryRecordBuilder {
 
     private Entry expiryRecord(Entry entry, Fields fields) {
         Hasher hasher = local.tools().hasher();
-        byte[] key = EndNote.key(self(hasher), entry.key());
+        byte[] key = ExpiryRecord.key(self(hasher), entry.key());
         byte[] keySeal = sealOfTombstone(entry.keyBytes(), fields.deletion(), entry.version(), entry.scope());
         while (true) {
             Origin origin = origin(entry.scope());
             byte[] recordSeal = sealOfTombstone(key, fields.deletion(), origin.version(), entry.scope());
-            Entry expiryRecord = EndNote.write(origin, key, fields, keySeal, recordSeal, hasher);
+            Entry expiryRecord = ExpiryRecord.write(origin, key, fields, keySeal, recordSeal, hasher);
             if (expiryRecord != null) {
                 return signer.sealed(expiryRecord);
             }

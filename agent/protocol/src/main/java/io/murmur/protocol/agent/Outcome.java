@@ -1,6 +1,6 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
 
 /** The result of a write. */
@@ -9,5 +9,5 @@ public sealed interface Outcome {
     record Written(Entry entry) implements Outcome {}
 
     /** The write was rejected and changed nothing. */
-    record Refused(Refusal reason) implements Outcome {}
+    record Rejected(WriteRejection reason) implements Outcome {}
 }

@@ -1,7 +1,7 @@
 package io.murmur.protocol.agent;
 
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.membership.MembershipSettings;
 import io.murmur.protocol.state.Limits;
 
@@ -13,7 +13,7 @@ import io.murmur.protocol.state.Limits;
  *     while other members depend on it
  */
 public record Settings(
-        GossipSettings gossip, MembershipSettings membership, Limits limits, Allowance allowance, long leaveNanos) {
+        GossipSettings gossip, MembershipSettings membership, Limits limits, SendBudget allowance, long leaveNanos) {
     private static final long MILLI = 1_000_000L;
 
     public Settings {
@@ -39,7 +39,7 @@ public record Settings(
                 gossip,
                 MembershipSettings.lan(),
                 Limits.DEFAULT,
-                new Allowance(8_192, gossip.intervalNanos()),
+                new SendBudget(8_192, gossip.intervalNanos()),
                 500 * MILLI);
     }
 

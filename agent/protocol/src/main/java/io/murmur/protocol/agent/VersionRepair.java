@@ -59,7 +59,7 @@ final class VersionRepair {
         long last = state.watermark();
         for (Entry entry : ahead) {
             Entry own = copy(entry, Math.max(last + 1, corrected(entry)));
-            if (!own.isByOwnerOfKey() || (entry.owner() != local.id() && isLive(local, entry.owner()))) {
+            if (!own.isAuthorised() || (entry.owner() != local.id() && isLive(local, entry.owner()))) {
                 dropped.add(entry);
             } else {
                 last = own.version();

@@ -39,7 +39,7 @@ public record AgentCondition(int load, int latency) {
     }
 
     /** Returns whether this differs enough from the published condition to be worth a write. */
-    public boolean isNews(@Nullable AgentCondition published) {
+    public boolean differsFrom(@Nullable AgentCondition published) {
         return published == null || Math.abs(load - published.load) > 1 || Math.abs(latency - published.latency) > 1;
     }
 

@@ -46,7 +46,7 @@ public record RankedAgent(Member member, @Nullable AgentCondition condition, int
     }
 
     /** Returns the score for each criterion of a request. */
-    public SortedMap<Criterion, Integer> scores(ChoiceWish request) {
+    public SortedMap<Criterion, Integer> scores(SelectionRequest request) {
         SortedMap<Criterion, Integer> scores = new TreeMap<>();
         request.weights().keySet().forEach(criterion -> scores.put(criterion, score(criterion, condition)));
         return scores;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Expires keys and later deletes them. Created when the agent sees its first {@link EndNote}.
+ * Expires keys and later deletes them. Created when the agent sees its first {@link ExpiryRecord}.
  *
  * <p>An expired key is hidden from readers at once. Its entry stays in the state for a grace period, because clocks
  * differ and a dead owner may return. The agent then applies the pre-signed tombstones from the expiry record. Every
@@ -42,7 +42,7 @@ public final class KeyExpirer {
     private final Map<Hash, Due> queued = new HashMap<>();
     private final OwnerLiveness owners;
     private final List<RecordUpdate> updates = new ArrayList<>(1);
-    private KeyEnds expiries = KeyEnds.NONE;
+    private ExpiryIndex expiries = ExpiryIndex.NONE;
     private long turn;
     private long scheduledMillis = Long.MAX_VALUE;
 
@@ -70,7 +70,7 @@ public final class KeyExpirer {
         boolean isComplete();
     }
 
-    /** A scheduled check of one key of {@link KeyEnds}. */
+    /** A scheduled check of one key of {@link ExpiryIndex}. */
     private record Due(long millis, Hash key) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
@@ -94,13 +94,13 @@ public final class KeyExpirer {
     }
 
     /** Returns a snapshot of the expiry index. */
-    public KeyEnds expiries() {
+    public ExpiryIndex expiries() {
         return expiries;
     }
 
     /** Handles an entry that was just applied to the state. */
     public void onEntry(Entry entry) {
-        if (EndNote.is(entry)) {
+        if (ExpiryRecord.is(entry)) {
             onRecord(entry);
         } else if (expiries.at(KeyExpiry.key(entry.key(), local.id())) != null) {
             checkNow(KeyExpiry.key(
@@ -109,8 +109,8 @@ public final class KeyExpirer {
     }
 
     private void onRecord(Entry entry) {
-        KeyExpiry expiry = EndNote.read(entry);
-        Hash key = KeyExpiry.key(EndNote.position(entry), entry.owner());
+        KeyExpiry expiry = ExpiryRecord.read(entry);
+        Hash key = KeyExpiry.key(ExpiryRecord.position(entry), entry.owner());
         KeyExpiry known = expiries.at(key);
         if (expiry != null && entry.equals(local.state().get(entry.key()))) {
             expiries = expiries.with(
@@ -206,7 +206,7 @@ public final class KeyExpirer {
         if (expiry.isExpired() != expired) {
             expiries = expiries.with(expiry.withExpired(expired));
             if (current != null) {
-                local.observe(expired ? new Event.EntryEnded(current) : new Event.EntryReturned(current));
+                local.observe(expired ? new Event.EntryExpired(current) : new Event.EntryRevived(current));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.murmur.protocol.ending;
 
-import io.murmur.protocol.ending.EndNote.Fields;
-import io.murmur.protocol.ending.EndNote.Seals;
+import io.murmur.protocol.ending.ExpiryRecord.Fields;
+import io.murmur.protocol.ending.ExpiryRecord.Seals;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Trie;
@@ -12,7 +12,7 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The expiry of one version of a key, decoded from its {@link EndNote}, and whether it has occurred. Immutable. */
+/** The expiry of one version of a key, decoded from its {@link ExpiryRecord}, and whether it has occurred. Immutable. */
 final class KeyExpiry implements Trie.Leaf {
     private final Entry recordEntry;
     private final Hash position;
@@ -42,7 +42,7 @@ final class KeyExpiry implements Trie.Leaf {
                 earlier == null ? 0 : earlier.hash.prefix() ^ earlier.fields.version());
     }
 
-    /** Returns the key in {@link KeyEnds}, which is unique per trie position and owner. */
+    /** Returns the key in {@link ExpiryIndex}, which is unique per trie position and owner. */
     static Hash key(Hash position, long owner) {
         return position.mixed(owner);
     }
@@ -123,7 +123,7 @@ final class KeyExpiry implements Trie.Leaf {
     }
 
     private Seals seals() {
-        return Objects.requireNonNull(EndNote.seals(recordEntry), "a decoded expiry record has two seals");
+        return Objects.requireNonNull(ExpiryRecord.seals(recordEntry), "a decoded expiry record has two seals");
     }
 
     private Entry tombstone(Entry entry, Bytes seal, Hasher hasher) {

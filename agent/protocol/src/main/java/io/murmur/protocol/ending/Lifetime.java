@@ -4,9 +4,9 @@ package io.murmur.protocol.ending;
  * How long an entry lives.
  *
  * @param millis the TTL in milliseconds, or 0 for none
- * @param asOwner whether the entry is visible only while its writer is a live member
+ * @param withOwner whether the entry is visible only while its writer is a live member
  */
-public record Lifetime(long millis, boolean asOwner) {
+public record Lifetime(long millis, boolean withOwner) {
     /** The lifetime of an ordinary entry, which lives until it is deleted. */
     public static final Lifetime FOREVER = new Lifetime(0, false);
 
@@ -23,7 +23,7 @@ public record Lifetime(long millis, boolean asOwner) {
     }
 
     /** Returns whether the entry can expire. */
-    public boolean ends() {
-        return millis > 0 || asOwner;
+    public boolean expires() {
+        return millis > 0 || withOwner;
     }
 }

@@ -17,7 +17,7 @@ final class OwnerLiveness {
     private final Map<Long, Keys> keys = new LinkedHashMap<>();
     private @Nullable Roster seen;
 
-    /** One owner's keys in {@link KeyEnds}. */
+    /** One owner's keys in {@link ExpiryIndex}. */
     private static final class Keys {
         private final Set<Hash> all = new LinkedHashSet<>();
         private boolean live;

@@ -20,10 +20,10 @@ import java.util.List;
  */
 public final class EventRing {
     /** The number of keys per agent. */
-    public static final int PLACES = 16;
+    public static final int SLOTS = 16;
 
     /** The number of gossip intervals before an event may be overwritten. */
-    public static final int REST_INTERVALS = 10;
+    public static final int HOLD_INTERVALS = 10;
 
     private static final byte[] NAME = (OwnedName.RESERVED + "event/").getBytes(StandardCharsets.UTF_8);
 
@@ -34,13 +34,13 @@ public final class EventRing {
      *
      * @param waitMillis the time until it may be overwritten; 0 or less if it is available
      */
-    public record Turn(Bytes key, long waitMillis) {}
+    public record Slot(Bytes key, long waitMillis) {}
 
     /** Returns the slot for an agent's next event. */
-    public static Turn next(State state, Writer agent, long nowMillis, long holdMillis, Hasher hasher) {
+    public static Slot next(State state, Writer agent, long nowMillis, long holdMillis, Hasher hasher) {
         byte[] oldest = key(agent, 0);
         long since = Long.MAX_VALUE;
-        for (int slot = 0; slot < PLACES && since > Version.NEVER; slot++) {
+        for (int slot = 0; slot < SLOTS && since > Version.NEVER; slot++) {
             byte[] key = key(agent, slot);
             Entry published = state.get(Scope.SWARM, key, hasher);
             long version = published == null ? Version.NEVER : published.version();
@@ -51,12 +51,12 @@ public final class EventRing {
         }
         // if the clock was stepped back, still wait no longer than the hold time
         long wait = Math.min(holdMillis, Version.millis(since) + holdMillis - nowMillis);
-        return new Turn(Bytes.of(oldest), since == Version.NEVER ? 0 : wait);
+        return new Slot(Bytes.of(oldest), since == Version.NEVER ? 0 : wait);
     }
 
     static byte[] key(Writer agent, int slot) {
         byte[] name = Arrays.copyOf(NAME, NAME.length + 1);
-        name[NAME.length] = (byte) Character.forDigit(slot, PLACES);
+        name[NAME.length] = (byte) Character.forDigit(slot, SLOTS);
         return OwnedName.of(List.of(agent), name).key();
     }
 

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * A one-off application broadcast. {@code docs/internals/protocol/events.md} specifies its encoding.
  *
  * @param name 1 to {@value #NAME_BYTES_MAX} bytes of UTF-8 without control characters
- * @param inquiry how to respond; null unless the event is a query
+ * @param query how to respond; null unless the event is a query
  */
 public record SwarmEvent(
         String name,
         Bytes payload,
         Audience audience,
-        @Nullable Inquiry inquiry) {
+        @Nullable QueryHeader query) {
     /** The maximum length of a name, in bytes. */
     public static final int NAME_BYTES_MAX = 64;
 
@@ -52,15 +52,15 @@ public record SwarmEvent(
         byte[] zone = utf8(audience.zone().label());
         byte[] where = utf8(audience.where());
         int length = 4 + named.length + zone.length + where.length + payload.length();
-        ByteBuffer to = ByteBuffer.allocate(length + (inquiry == null ? 0 : QUERY_BYTES));
-        to.put(inquiry == null ? EVENT : QUERY);
+        ByteBuffer to = ByteBuffer.allocate(length + (query == null ? 0 : QUERY_BYTES));
+        to.put(query == null ? EVENT : QUERY);
         for (byte[] text : new byte[][] {named, zone, where}) {
             to.put((byte) text.length).put(text);
         }
-        if (inquiry != null) {
-            Address requester = inquiry.asker();
+        if (query != null) {
+            Address requester = query.requester();
             to.putLong(requester.high()).putLong(requester.low()).putShort((short) requester.port());
-            to.putLong(inquiry.number()).putInt(inquiry.withinMillis()).putInt(inquiry.oneIn());
+            to.putLong(query.id()).putInt(query.timeoutMillis()).putInt(query.oneIn());
         }
         return to.put(payload.toArray()).array();
     }
@@ -75,7 +75,7 @@ public record SwarmEvent(
             }
             String name = text(from);
             Audience audience = new Audience(new Zone(text(from)), text(from));
-            Inquiry inquiry = kind == EVENT ? null : readQuery(from);
+            QueryHeader inquiry = kind == EVENT ? null : readQuery(from);
             Bytes payload = Bytes.of(Arrays.copyOfRange(value, from.position(), value.length));
             return new SwarmEvent(name, payload, audience, inquiry);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
@@ -83,9 +83,9 @@ public record SwarmEvent(
         }
     }
 
-    private static Inquiry readQuery(ByteBuffer from) {
+    private static QueryHeader readQuery(ByteBuffer from) {
         Address requester = new Address(from.getLong(), from.getLong(), from.getShort() & 0xFFFF);
-        return new Inquiry(requester, from.getLong(), from.getInt(), from.getInt());
+        return new QueryHeader(requester, from.getLong(), from.getInt(), from.getInt());
     }
 
     private static String text(ByteBuffer from) {

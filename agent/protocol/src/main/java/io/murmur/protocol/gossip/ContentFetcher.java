@@ -1,6 +1,6 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Reply;
@@ -30,7 +30,7 @@ public final class ContentFetcher {
     private final AgentContext local;
     private final GossipSettings settings;
     private List<Fetch> fetches = List.of();
-    private @Nullable Answers responses;
+    private @Nullable QueryResponses responses;
 
     private static final class Fetch {
         final Hash content;
@@ -103,30 +103,30 @@ public final class ContentFetcher {
         return true;
     }
 
-    public Answers responses() {
-        Answers known = responses;
+    public QueryResponses responses() {
+        QueryResponses known = responses;
         if (known == null) {
-            known = new Answers(local);
+            known = new QueryResponses(local);
             responses = known;
         }
         return known;
     }
 
     private @Nullable Bytes content(Hash name) {
-        return responses != null && Inquiry.isResponse(name) ? responses.find(name) : local.content(name);
+        return responses != null && QueryHeader.isResponse(name) ? responses.find(name) : local.content(name);
     }
 
     /** Responds with one window of chunks, or as many as the send budget allows. The peer requests the rest. */
     public void serve(Message.Fetch message, Reply reply) {
         Bytes content = content(message.content());
         if (content == null || message.offset() >= content.length()) {
-            reply.say(new Message.Chunk(message.content(), 0, 0, Bytes.NONE));
+            reply.add(new Message.Chunk(message.content(), 0, 0, Bytes.NONE));
             return;
         }
         int at = message.offset();
         for (int sent = 0; at < content.length() && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
             Bytes part = content.part(at, Math.min(Reassembly.PART_BYTES, content.length() - at));
-            reply.say(new Message.Chunk(message.content(), content.length(), at, part));
+            reply.add(new Message.Chunk(message.content(), content.length(), at, part));
             at += part.length();
         }
     }
@@ -142,7 +142,7 @@ public final class ContentFetcher {
             return;
         }
         if (fetch.assembly.accept(message.offset(), message.part(), local.nowNanos())) {
-            reply.say(new Message.Fetch(fetch.content, fetch.assembly.received()));
+            reply.add(new Message.Fetch(fetch.content, fetch.assembly.received()));
         }
         fetch.recordProgress();
         if (fetch.assembly.isComplete()) {

@@ -1,10 +1,10 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.ending.EndNote;
+import io.murmur.protocol.ending.ExpiryRecord;
 import io.murmur.protocol.ending.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Event.Ignorance;
+import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -72,7 +72,7 @@ public final class EntryMerger {
                 if (fresh.size() == 1 || isStored(push.entry())) {
                     applied(push, datagram, reach);
                 } else {
-                    ignored(push, datagram.sender(), Ignorance.STALE);
+                    ignored(push, datagram.sender(), IgnoreReason.STALE);
                 }
             }
         }
@@ -137,7 +137,7 @@ public final class EntryMerger {
         if (convergence != null) {
             convergence.applied(entry, local.nowNanos());
         }
-        extension.learnt(entry);
+        extension.onEntryApplied(entry);
         trackExpiry(entry);
         local.observe(new Event.EntryWritten(entry, context));
     }
@@ -154,7 +154,7 @@ public final class EntryMerger {
 
     private void trackExpiry(Entry entry) {
         KeyExpirer known = expirer;
-        if (known == null && EndNote.is(entry)) {
+        if (known == null && ExpiryRecord.is(entry)) {
             KeyExpirer.Timing timing = new KeyExpirer.Timing(settings.driftNanosMax(), settings.tombstoneNanos());
             known = new KeyExpirer(local, timing, watermarks);
             expirer = known;
@@ -181,17 +181,17 @@ public final class EntryMerger {
 
     private boolean admit(Message.Push push, List<Message.Push> before, long theirWatermark, long from, Scope reach) {
         Entry entry = push.entry();
-        Ignorance reason = !entry.scope().reaches(reach)
-                ? Ignorance.OUT_OF_SCOPE
-                : repeats(entry, before) ? Ignorance.DUPLICATE : reasonToIgnore(entry, theirWatermark);
+        IgnoreReason reason = !entry.scope().reaches(reach)
+                ? IgnoreReason.OUT_OF_SCOPE
+                : repeats(entry, before) ? IgnoreReason.DUPLICATE : reasonToIgnore(entry, theirWatermark);
         if (reason != null) {
             ignored(push, from, reason);
         }
         return reason == null;
     }
 
-    private void ignored(Message.Push push, long from, Ignorance reason) {
-        if (reason == Ignorance.FULL && !full()) {
+    private void ignored(Message.Push push, long from, IgnoreReason reason) {
+        if (reason == IgnoreReason.FULL && !full()) {
             fullState = new FullState(local.state().bytes(), local.nowNanos());
         }
         local.observe(new Event.EntryIgnored(push.entry(), from, reason, push.context()));
@@ -207,31 +207,31 @@ public final class EntryMerger {
         return false;
     }
 
-    private @Nullable Ignorance reasonToIgnore(Entry entry, long theirWatermark) {
-        Ignorance reason = switch (local.state().judge(entry, theirWatermark)) {
+    private @Nullable IgnoreReason reasonToIgnore(Entry entry, long theirWatermark) {
+        IgnoreReason reason = switch (local.state().judge(entry, theirWatermark)) {
             case FRESH -> null;
-            case DUPLICATE -> Ignorance.DUPLICATE;
-            case STALE -> Ignorance.STALE;
-            case BEHIND_WATERMARK -> Ignorance.BEHIND_WATERMARK;
-            case TOO_LARGE -> Ignorance.TOO_LARGE;
-            case FULL -> Ignorance.FULL;
+            case DUPLICATE -> IgnoreReason.DUPLICATE;
+            case STALE -> IgnoreReason.STALE;
+            case BEHIND_WATERMARK -> IgnoreReason.BEHIND_WATERMARK;
+            case TOO_LARGE -> IgnoreReason.TOO_LARGE;
+            case FULL -> IgnoreReason.FULL;
         };
         if (reason != null) {
             return reason;
         }
-        if (!entry.isByOwnerOfKey()) {
-            return Ignorance.FORGED;
+        if (!entry.isAuthorised()) {
+            return IgnoreReason.FORGED;
         }
         if (watermarks.overtaken(entry, theirWatermark)) {
-            return Ignorance.BEHIND_WATERMARK;
+            return IgnoreReason.BEHIND_WATERMARK;
         }
         if (!local.clock().accepts(entry.version(), local.wallNanos())) {
             if (local.tools().verifier().genuine(entry)) {
                 local.clockSkew().onFutureVersion(entry.owner(), Version.millis(entry.version()));
             }
-            return Ignorance.AHEAD_OF_TIME;
+            return IgnoreReason.AHEAD_OF_TIME;
         }
-        return local.tools().verifier().genuine(entry) ? null : Ignorance.FORGED;
+        return local.tools().verifier().genuine(entry) ? null : IgnoreReason.FORGED;
     }
 
     private boolean shouldForward(int hops) {
@@ -254,7 +254,7 @@ public final class EntryMerger {
             deliveryDelay().sample(delay);
         }
         contents.applied(entry);
-        extension.learnt(entry);
+        extension.onEntryApplied(entry);
         trackExpiry(entry);
         if (!extension.dissemination().applied(entry, hops, datagram) && (!sameGroup || shouldForward(hops))) {
             rumours.add(entry, sameGroup ? hops : 1); // an entry from another group restarts at one hop

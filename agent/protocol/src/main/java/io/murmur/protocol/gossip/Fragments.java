@@ -74,14 +74,14 @@ public final class Fragments {
     static void send(Entry entry, int offset, @Nullable CreationContext context, Reply reply) {
         if (offset == 0) {
             if (reply.acceptsEntries()) {
-                reply.say(first(entry, context));
+                reply.add(first(entry, context));
             }
             return;
         }
         byte[] bytes = encoded(entry);
         int at = offset;
         for (int sent = 0; at < bytes.length && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
-            reply.say(fragment(entry, bytes, at, null));
+            reply.add(fragment(entry, bytes, at, null));
             at += Reassembly.PART_BYTES;
         }
     }
@@ -110,7 +110,7 @@ public final class Fragments {
             return null;
         }
         if (entry.assembly.accept(fragment.offset(), fragment.part(), nowNanos)) {
-            reply.say(new Message.Want(fragment.key(), entry.assembly.received()));
+            reply.add(new Message.Want(fragment.key(), entry.assembly.received()));
         }
         if (!entry.assembly.isComplete()) {
             return null;
@@ -128,7 +128,7 @@ public final class Fragments {
         if (known != null && Long.compareUnsigned(known.version, fragment.version()) < 0) {
             open.remove(known); // superseded, so peers will not send the rest
             if (fragment.offset() > 0) {
-                reply.say(new Message.Want(fragment.key(), 0));
+                reply.add(new Message.Want(fragment.key(), 0));
             }
         } else if (known != null) {
             boolean same = known.version == fragment.version() && known.assembly.total() == fragment.total();
@@ -164,7 +164,7 @@ public final class Fragments {
             if (entry.key == offer.key() && entry.version == offer.version()) {
                 entry.add(reply.to());
                 if (entry.assembly.timeoutElapsed(nowNanos, timeoutNanos)) {
-                    reply.say(new Message.Want(entry.key, entry.assembly.received()));
+                    reply.add(new Message.Want(entry.key, entry.assembly.received()));
                 }
                 return true;
             }

@@ -1,6 +1,6 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Dissemination;
 import io.murmur.protocol.host.Event;
@@ -101,8 +101,8 @@ public final class Gossip {
 
     /** Handles a chunk of a large value, or a query response. */
     public void onChunk(Message.Chunk message, Reply reply, long sender) {
-        if (Inquiry.isResponse(message.content())) {
-            Answers.onResponse(local, message, sender);
+        if (QueryHeader.isResponse(message.content())) {
+            QueryResponses.onResponse(local, message, sender);
             return;
         }
         if (replicas != null) {
@@ -155,7 +155,7 @@ public final class Gossip {
 
     /** Returns whether a write can be accepted. Applies back-pressure when too many rumours are unsent. */
     public boolean ready() {
-        return (rumours.fresh() < settings.newsMax() && dissemination.takesWrites()) || local.peers() == 0;
+        return (rumours.fresh() < settings.newsMax() && dissemination.acceptsWrites()) || local.peers() == 0;
     }
 
     /** Applies and disseminates a local write. */
@@ -215,7 +215,7 @@ public final class Gossip {
                 sendTo(contact, i < exchanged, batch, hopsInline);
             }
         }
-        local.observe(new Event.RoundBegan(count, batch.count()));
+        local.observe(new Event.RoundStarted(count, batch.count()));
         if (batch.count() > 0) {
             rumours.age(batch.count(), spread.rounds(), local.state());
         }
@@ -280,7 +280,7 @@ public final class Gossip {
         if (missing > 0) {
             long waited = local.nowNanos() - exchanges.openedNanos();
             exchanges.forEachMissing(peer -> contacts.onTimeout(peer, waited));
-            local.observe(new Event.ExchangesUnanswered(missing));
+            local.observe(new Event.ExchangesTimedOut(missing));
         }
         loss += 0.1f * ((float) missing / opened - loss);
         return missing;
@@ -302,7 +302,7 @@ public final class Gossip {
     public void onDigest(Message.Digest message, Reply reply, DatagramReader header) {
         boolean same = header.rootIs(local.root(reply.reach()));
         Agreement agreement = same ? Agreement.SAME : Agreement.DIFFERENT;
-        local.host().answered(message.exchange(), header.sender(), agreement);
+        local.host().digestHandled(message.exchange(), header.sender(), agreement);
         reply.compared(message.exchange(), same);
         compared(same, header.sender(), reply.reach());
         if (!same) {

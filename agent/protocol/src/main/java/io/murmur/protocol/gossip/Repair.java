@@ -84,8 +84,8 @@ public final class Repair {
             started = 0;
         }
         if (started++ < (merger.streaming() ? 1 : settings.repairsPerInterval())) {
-            local.observe(new Event.RepairBegan(peer));
-            reply.say(nodes(0, 0, reply.reach()));
+            local.observe(new Event.RepairStarted(peer));
+            reply.add(nodes(0, 0, reply.reach()));
         }
     }
 
@@ -102,7 +102,7 @@ public final class Repair {
         Trie<Entry> trie = local.state().trie();
         int depth = message.depth() + Children.BITS;
         if (depth > DatagramLayout.DEPTH_MAX) {
-            reply.say(leaves(message.depth(), message.path()));
+            reply.add(leaves(message.depth(), message.path()));
             return;
         }
         int budget = PUSHES_MAX;
@@ -118,9 +118,9 @@ public final class Repair {
                     && watermarks.forRepair(header, reach) <= local.state().watermark()) {
                 budget -= pushBelow(reply, depth, path, budget);
             } else if (trie.sizeAt(depth, path) <= LeafSummaries.MAX) {
-                reply.say(leaves(depth, path));
+                reply.add(leaves(depth, path));
             } else {
-                reply.say(nodes(depth, path, reach));
+                reply.add(nodes(depth, path, reach));
                 if (reach == Scope.GROUP && merger.streaming()) {
                     return; // every subtree differs by what is in flight; the next repair starts at another child
                 }
@@ -250,13 +250,13 @@ public final class Repair {
             boolean arriving = inMulticast(entry.version()) || (streaming && inFlight(entry.version(), reply.reach()));
             if (!offered && !arriving) {
                 lacking.add(entry);
-                bytes += entry.heldLength();
+                bytes += entry.accountedLength();
             }
         }
         if (bytes <= PUSH_BYTES_MAX) {
             pushAll(reply, lacking, lacking.size());
         } else {
-            lacking.forEach(entry -> reply.say(offer(entry)));
+            lacking.forEach(entry -> reply.add(offer(entry)));
         }
     }
 
@@ -281,7 +281,7 @@ public final class Repair {
         for (int i = 0; i < Math.min(entries.size(), max) && !reply.exhausted(); i++) {
             Entry entry = entries.get(i);
             if (!reply.push(hopsTo(entry), entry)) {
-                reply.say(offer(entry));
+                reply.add(offer(entry));
             }
         }
     }
@@ -307,7 +307,7 @@ public final class Repair {
         boolean sends = local.limiter().hasBudget()
                 && open.open(key, version, peersMax, local.nowNanos(), settings.intervalNanos() / 2);
         if (sends) {
-            reply.say(new Message.Want(key, 0));
+            reply.add(new Message.Want(key, 0));
         }
         return sends;
     }

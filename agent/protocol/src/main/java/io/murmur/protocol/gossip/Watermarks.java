@@ -74,7 +74,7 @@ final class Watermarks implements KeyExpirer.Completeness {
      * discarded.
      */
     long forRepair(DatagramReader header, Scope reach) {
-        return reach == Scope.GROUP || (settled() && extension.isWhole()) ? observe(header) : forMerge(header, reach);
+        return reach == Scope.GROUP || (settled() && extension.allGroupsReachable()) ? observe(header) : forMerge(header, reach);
     }
 
     private long observe(DatagramReader header) {
@@ -170,7 +170,7 @@ final class Watermarks implements KeyExpirer.Completeness {
 
     /** Returns whether an unreachable agent may have entries that this one lacks. Without peers, that is unknown. */
     private boolean mayLackEntries() {
-        return local.roster().dead() > 0 || local.peers() == 0 || !extension.isWhole();
+        return local.roster().dead() > 0 || local.peers() == 0 || !extension.allGroupsReachable();
     }
 
     /** Returns whether the group has been intact for a retention period, and this agent is in sync with it. */

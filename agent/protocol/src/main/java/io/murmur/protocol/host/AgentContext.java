@@ -58,7 +58,7 @@ public final class AgentContext {
             Host host,
             Toolkit tools,
             SeededRandom random,
-            Allowance allowance,
+            SendBudget allowance,
             Roster roster,
             State state,
             HybridClock clock) {
@@ -165,12 +165,12 @@ public final class AgentContext {
                 return member;
             }
         }
-        return peers() > 0 ? nextPeer(random.nextInt(roster.places())) : null;
+        return peers() > 0 ? nextPeer(random.nextInt(roster.slots())) : null;
     }
 
     /** Scans for a live peer from a slot onwards. After a partition, random draws may hit only dead members. */
     private @Nullable Member nextPeer(int first) {
-        int slots = roster.places();
+        int slots = roster.slots();
         for (int i = 0; i < slots; i++) {
             Member member = roster.at((first + i) % slots);
             if (isPeer(member)) {

@@ -40,7 +40,7 @@ public interface Dissemination {
     }
 
     /** Returns whether a write can be accepted now. False applies back-pressure while the outgoing queue is full. */
-    default boolean takesWrites() {
+    default boolean acceptsWrites() {
         return true;
     }
 

@@ -22,7 +22,7 @@ public sealed interface Event {
     record LifecycleChanged(Lifecycle lifecycle) implements Event {}
 
     /** The agent dropped a malformed datagram. */
-    record DatagramRefused(Address from, Malformed reason) implements Event {}
+    record DatagramRejected(Address from, Malformed reason) implements Event {}
 
     /** The agent exhausted its send budget, and dropped or deferred a message. */
     record Throttled() implements Event {}
@@ -57,9 +57,9 @@ public sealed interface Event {
      * A gossip round started.
      *
      * @param contacts the number of peers contacted
-     * @param news the number of rumours sent
+     * @param rumours the number of rumours sent
      */
-    record RoundBegan(int contacts, int news) implements Event {}
+    record RoundStarted(int contacts, int rumours) implements Event {}
 
     /**
      * An exchange that this agent opened has completed.
@@ -68,7 +68,7 @@ public sealed interface Event {
      * @param peer the peer's id
      * @param durationNanos the time from the digest to the response
      */
-    record ExchangeEnded(int exchange, long peer, Agreement agreement, long durationNanos) implements Event {}
+    record ExchangeCompleted(int exchange, long peer, Agreement agreement, long durationNanos) implements Event {}
 
     /** The result of a root comparison. */
     enum Agreement {
@@ -77,13 +77,13 @@ public sealed interface Event {
     }
 
     /** Some digests got no response before the next round. */
-    record ExchangesUnanswered(int count) implements Event {}
+    record ExchangesTimedOut(int count) implements Event {}
 
     /** The agent responded to a peer's digest. */
-    record DigestAnswered(int exchange, long peer, Agreement agreement) implements Event {}
+    record DigestHandled(int exchange, long peer, Agreement agreement) implements Event {}
 
     /** The agent started a Merkle trie comparison with a peer. */
-    record RepairBegan(long peer) implements Event {}
+    record RepairStarted(long peer) implements Event {}
 
     // --- state -----------------------------------------------------------------------------------------------------
 
@@ -125,15 +125,15 @@ public sealed interface Event {
     record EntryIgnored(
             Entry entry,
             long from,
-            Ignorance reason,
+            IgnoreReason reason,
             @Nullable CreationContext context) implements Event {
-        public EntryIgnored(Entry entry, long from, Ignorance reason) {
+        public EntryIgnored(Entry entry, long from, IgnoreReason reason) {
             this(entry, from, reason, null);
         }
     }
 
     /** Why a received entry was not applied. */
-    enum Ignorance {
+    enum IgnoreReason {
         /** The same entry is already stored. */
         DUPLICATE,
         /** A newer entry is stored. */
@@ -153,13 +153,13 @@ public sealed interface Event {
     }
 
     /** An entry expired. It is still stored, but must be hidden from readers. */
-    record EntryEnded(Entry entry) implements Event {}
+    record EntryExpired(Entry entry) implements Event {}
 
     /** An entry that expired with its owner is visible again, because the owner was only partitioned. */
-    record EntryReturned(Entry entry) implements Event {}
+    record EntryRevived(Entry entry) implements Event {}
 
     /** A local write was rejected. */
-    record WriteRefused(Refusal reason) implements Event {}
+    record WriteRejected(WriteRejection reason) implements Event {}
 
     /** The agent raised its watermark and dropped the tombstones below it. */
     record TombstonesCollected(int count, long watermark) implements Event {}
@@ -173,7 +173,7 @@ public sealed interface Event {
     // --- membership ------------------------------------------------------------------------------------------------
 
     /** A probe completed. */
-    record ProbeEnded(long target, ProbeOutcome outcome, long durationNanos) implements Event {}
+    record ProbeCompleted(long target, ProbeOutcome outcome, long durationNanos) implements Event {}
 
     /** The result of a probe. */
     enum ProbeOutcome {
@@ -211,10 +211,10 @@ public sealed interface Event {
      * @param address the other agent's address
      * @param silent whether this agent is the younger one, and has therefore gone silent
      */
-    record TwinNoticed(Address address, boolean silent) implements Event {}
+    record DuplicateDetected(Address address, boolean silent) implements Event {}
 
     /** The other agent with this identity stopped responding. */
-    record TwinGone() implements Event {}
+    record DuplicateGone() implements Event {}
 
     /** The local health multiplier changed; 0 is healthy (Lifeguard §IV-A). */
     record AwarenessChanged(int awareness) implements Event {}

@@ -40,7 +40,7 @@ public interface Extension {
     default void receive(Bytes body, DatagramReader datagram, Reply reply) {}
 
     /** Called for every entry that is applied to the state, whether local or received. */
-    default void learnt(Entry entry) {}
+    default void onEntryApplied(Entry entry) {}
 
     /**
      * Called when another agent's entry is removed because its version came from a clock that was ahead. Only its owner
@@ -66,12 +66,12 @@ public interface Extension {
     // --- joining ---------------------------------------------------------------------------------------------------
 
     /** Sends this protocol's own join request to a seed. Returns false to let the agent send a plain join. */
-    default boolean asksSeed(Address seed) {
+    default boolean requestsJoin(Address seed) {
         return false;
     }
 
     /** Handles a join request. Returns false to let the agent respond. */
-    default boolean answersJoin(Message.Join join, DatagramReader datagram, Reply reply) {
+    default boolean handlesJoin(Message.Join join, DatagramReader datagram, Reply reply) {
         return false;
     }
 
@@ -90,7 +90,7 @@ public interface Extension {
      * Returns whether every group is reachable, as far as this protocol knows. Tombstones are not collected otherwise.
      * Called in every gossip round.
      */
-    default boolean isWhole() {
+    default boolean allGroupsReachable() {
         return true;
     }
 

@@ -36,12 +36,12 @@ public interface Host {
      * Reports a response to a peer's digest. This is the most frequent event, so a host that only counts it can
      * override this method to avoid the allocation.
      */
-    default void answered(int exchange, long peer, Event.Agreement agreement) {
-        observe(new Event.DigestAnswered(exchange, peer, agreement));
+    default void digestHandled(int exchange, long peer, Event.Agreement agreement) {
+        observe(new Event.DigestHandled(exchange, peer, agreement));
     }
 
     /** Reports a completed exchange. Can be overridden for the same reason. */
     default void exchanged(int exchange, long peer, Event.Agreement agreement, long durationNanos) {
-        observe(new Event.ExchangeEnded(exchange, peer, agreement, durationNanos));
+        observe(new Event.ExchangeCompleted(exchange, peer, agreement, durationNanos));
     }
 }

@@ -28,7 +28,7 @@ public final class Reply {
      * @param sharedReach the narrowest scope shared with the sender: {@link Scope#GROUP} within a group, otherwise
      *     {@link Scope#SWARM}
      */
-    public Reply begin(AgentContext local, Address to, Scope sharedReach) {
+    public Reply reset(AgentContext local, Address to, Scope sharedReach) {
         responder = local;
         requester = to;
         reach = sharedReach;
@@ -55,7 +55,7 @@ public final class Reply {
     }
 
     /** Adds a message. It is dropped if it does not fit in an empty datagram, or if the send budget is exhausted. */
-    public void say(Message message) {
+    public void add(Message message) {
         DatagramWriter datagram = datagram();
         if (!datagram.write(message)) {
             flush();
@@ -73,7 +73,7 @@ public final class Reply {
 
     /** Adds a message, and marks its datagram as urgent. */
     public void addUrgent(Message message) {
-        say(message);
+        add(message);
         urgent = true;
     }
 

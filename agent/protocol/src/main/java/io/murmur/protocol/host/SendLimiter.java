@@ -1,14 +1,14 @@
 package io.murmur.protocol.host;
 
 /**
- * Enforces an agent's {@link Allowance}. Part of each interval's budget is reserved for urgent messages. While entries
+ * Enforces an agent's {@link SendBudget}. Part of each interval's budget is reserved for urgent messages. While entries
  * are queued, other datagrams also leave budget for those entries and for responses.
  *
  * <p>Intervals are aligned to multiples of their length, so agents on the same clock share them.
  */
 public final class SendLimiter {
     private final AgentContext local;
-    private final Allowance budget;
+    private final SendBudget budget;
     private long startNanos;
     private int sent;
     private int sentUrgent;
@@ -19,7 +19,7 @@ public final class SendLimiter {
     private short urgentMax;
     private short urgentMaxNext;
 
-    SendLimiter(AgentContext local, Allowance budget) {
+    SendLimiter(AgentContext local, SendBudget budget) {
         this.local = local;
         this.budget = budget;
         this.urgentMax = (short) budget.kept();
@@ -77,7 +77,7 @@ public final class SendLimiter {
     // --- reservations ----------------------------------------------------------------------------------------------
 
     /** Reserves budget for queued entries, from the next interval on. */
-    public void keepForEntries(int datagrams) {
+    public void reserveForEntries(int datagrams) {
         entriesWaitingNext = datagrams;
     }
 
@@ -86,7 +86,7 @@ public final class SendLimiter {
      *
      * @param datagrams 0 to 32,767, and less than the total budget
      */
-    public void keepForUrgent(int datagrams) {
+    public void reserveForUrgent(int datagrams) {
         urgentMaxNext = (short) datagrams;
     }
 
@@ -117,7 +117,7 @@ public final class SendLimiter {
     }
 
     /** Returns the time until the next interval. */
-    public long restNanos() {
+    public long remainingNanos() {
         return budget.intervalNanos() - Math.floorMod(local.nowNanos(), budget.intervalNanos());
     }
 

@@ -2,7 +2,7 @@ package io.murmur.protocol.host;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.LateSeal;
+import io.murmur.protocol.state.DeferredSeal;
 import org.jspecify.annotations.Nullable;
 
 /** Seals (signs) the entries of one owner. */
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public interface Signer {
     /** Returns the entry with an immediate or a deferred seal. */
     default Entry sealed(Entry unsealed) {
-        LateSeal deferred = sealLater(unsealed.contentHash());
+        DeferredSeal deferred = sealLater(unsealed.contentHash());
         return deferred == null ? unsealed.sealed(seal(unsealed.contentHash())) : unsealed.sealedLater(deferred);
     }
 
@@ -20,7 +20,7 @@ public interface Signer {
     byte[] seal(Hash content);
 
     /** Returns a seal that is computed on first use, or null if this signer always seals immediately. */
-    default @Nullable LateSeal sealLater(Hash content) {
+    default @Nullable DeferredSeal sealLater(Hash content) {
         return null;
     }
 }

@@ -78,10 +78,10 @@ final class ClaimQueue {
     /** Appends claims round-robin, up to {@code bytesMax}. */
     void fill(DatagramWriter datagram, int bytesMax) {
         dropUnlisted();
-        int reserved = datagram.room() - bytesMax;
+        int reserved = datagram.remaining() - bytesMax;
         for (int i = 0; i < claims.size(); i++) {
             Claim claim = claims.get(cursor % claims.size());
-            int before = datagram.room();
+            int before = datagram.remaining();
             if (before <= reserved || !datagram.update(claim.member, claim.source)) {
                 return;
             }

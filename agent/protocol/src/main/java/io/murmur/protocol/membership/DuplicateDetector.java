@@ -107,7 +107,7 @@ final class DuplicateDetector {
         challenged = null;
         if (address.equals(duplicate)) {
             duplicate = null;
-            local.observe(new Event.TwinGone());
+            local.observe(new Event.DuplicateGone());
         } else if (duplicate != null) {
             challenge(duplicate);
         }
@@ -174,7 +174,7 @@ final class DuplicateDetector {
             startTime |= SILENT;
         }
         if (first || yields) {
-            local.observe(new Event.TwinNoticed(from, startTime < 0));
+            local.observe(new Event.DuplicateDetected(from, startTime < 0));
         }
         return first && startTime >= 0;
     }

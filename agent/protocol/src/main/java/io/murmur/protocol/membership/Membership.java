@@ -342,11 +342,11 @@ public final class Membership implements Piggyback {
         }
         Member current = local.roster().find(message.self().id());
         if (current != null && current.status() != Status.ALIVE) {
-            reply.say(new Message.Update(current, local.id()));
+            reply.add(new Message.Update(current, local.id()));
         }
         rosters().introduce(sameGroup, reply);
         discovery.piggybackDead(dead -> {
-            reply.say(dead);
+            reply.add(dead);
             return !reply.exhausted();
         });
     }

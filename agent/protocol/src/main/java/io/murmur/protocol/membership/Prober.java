@@ -87,7 +87,7 @@ public final class Prober {
 
     private @Nullable Member nextTarget() {
         Roster roster = local.roster();
-        int slots = roster.places();
+        int slots = roster.slots();
         for (int attempt = 0; attempt < slots; attempt++) {
             if (remaining <= 0 || slot >= slots) {
                 shuffle(slots);
@@ -238,7 +238,7 @@ public final class Prober {
 
     private void fail(Probe probe) {
         local.observe(
-                new Event.ProbeEnded(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
+                new Event.ProbeCompleted(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         // a nack proves that the local link works; each missing one suggests a local problem
         changeAwareness(probe.relays > 0 ? probe.relays - probe.nacks : 1);
     }
@@ -256,7 +256,7 @@ public final class Prober {
         }
         changeAwareness(-1);
         ProbeOutcome outcome = sender == probe.target.id() ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
-        local.observe(new Event.ProbeEnded(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
+        local.observe(new Event.ProbeCompleted(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
     }
 
     /** Handles a nack from a relay that could not reach the target. */

@@ -36,11 +36,11 @@ public final class RosterSync {
     public void differs(DatagramReader header, Reply reply) {
         Member sender = local.roster().find(header.sender());
         if (sender != null && sender.status() != Status.ALIVE) {
-            reply.say(new Message.Update(sender, local.id()));
+            reply.add(new Message.Update(sender, local.id()));
         }
         if (local.nowNanos() - comparedNanos >= compareNanos()) {
             comparedNanos = local.nowNanos();
-            reply.say(new Message.Rosters(false, local.roster().sums(bits())));
+            reply.add(new Message.Rosters(false, local.roster().sums(bits())));
         }
     }
 
@@ -64,7 +64,7 @@ public final class RosterSync {
                 },
                 KNOWN_MAX);
         if (!message.response()) {
-            reply.say(new Message.Rosters(true, mine));
+            reply.add(new Message.Rosters(true, mine));
         }
     }
 
@@ -80,13 +80,13 @@ public final class RosterSync {
     /** Sends up to {@code limit} matching members, starting at a random slot. */
     private void sendMembers(Reply reply, Predicate<Member> filter, int limit) {
         Roster roster = local.roster();
-        int slots = roster.places();
+        int slots = roster.slots();
         int first = local.random().nextInt(slots);
         int sent = 0;
         for (int i = 0; i < slots && sent < limit && !reply.exhausted(); i++) {
             Member member = roster.at((first + i) % slots);
             if (member != null && filter.test(member)) {
-                reply.say(new Message.Known(member));
+                reply.add(new Message.Known(member));
                 sent++;
             }
         }

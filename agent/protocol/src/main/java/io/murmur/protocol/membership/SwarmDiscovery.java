@@ -104,7 +104,7 @@ public final class SwarmDiscovery {
         int first = local.random().nextInt(seeds.size());
         for (int i = 0; i < Math.min(extension.formsGroups() ? 1 : SEEDS_PER_ATTEMPT, seeds.size()); i++) {
             Address seed = seeds.get((first + i) % seeds.size());
-            if (!extension.asksSeed(seed)) {
+            if (!extension.requestsJoin(seed)) {
                 sendJoin(seed);
             }
         }

@@ -31,7 +31,7 @@ public final class SwarmPatterns {
     /** Receives the start and end of each pattern. */
     public interface Listener {
         /** Called when a pattern is first detected. */
-        void began(Pattern pattern);
+        void started(Pattern pattern);
 
         /** Called when an active pattern has not been seen for a while. */
         void ended(Pattern pattern);
@@ -124,6 +124,6 @@ public final class SwarmPatterns {
             }
         }
         seen.add(new Seen(pattern, nowMillis));
-        listener.began(pattern);
+        listener.started(pattern);
     }
 }

@@ -147,7 +147,7 @@ public final class Roster {
         return index < chosen.length ? chosen[index] : null;
     }
 
-    /** Returns the member in a slot, 0 to {@link #places()} - 1, or null if the slot is vacant. */
+    /** Returns the member in a slot, 0 to {@link #slots()} - 1, or null if the slot is vacant. */
     public @Nullable Member at(int slot) {
         Member[] block = blocks[slot / BLOCK_MAX];
         int index = slot % BLOCK_MAX;
@@ -155,14 +155,14 @@ public final class Roster {
     }
 
     /** Returns the slot of the member with this id, or -1. */
-    public int placeOf(long id) {
+    public int slotOf(long id) {
         int block = blockOf(id);
         int index = block < 0 ? -1 : indexIn(block, id);
         return index < 0 ? -1 : block * BLOCK_MAX + index;
     }
 
     /** Returns the number of slots, including vacant ones. */
-    public int places() {
+    public int slots() {
         return blocks.length == 1 ? blocks[0].length : blocks.length * BLOCK_MAX;
     }
 

@@ -18,14 +18,14 @@ public record Zone(String label) implements Comparable<Zone> {
     private static final char SLASH = '/';
 
     public Zone {
-        if (!isOne(label)) {
+        if (!isValid(label)) {
             throw new IllegalArgumentException(
                     "a zone must be non-empty labels between slashes, at most " + LABEL_BYTES_MAX + " bytes in all");
         }
     }
 
     /** Returns whether a string is a valid zone. */
-    public static boolean isOne(String label) {
+    public static boolean isValid(String label) {
         return label.isEmpty()
                 || (label.getBytes(StandardCharsets.UTF_8).length <= LABEL_BYTES_MAX
                         && !(SLASH + label + SLASH).contains("//")

@@ -33,9 +33,9 @@ public final class Entry implements Trie.Leaf {
     private final Hash contentHash;
     private final Hash hash;
     /** Null unless the seal is deferred. */
-    private final @Nullable LateSeal deferred;
+    private final @Nullable DeferredSeal deferred;
 
-    private Entry(byte[] bytes, Hash key, Hash contentHash, Hash hash, @Nullable LateSeal deferred) {
+    private Entry(byte[] bytes, Hash key, Hash contentHash, Hash hash, @Nullable DeferredSeal deferred) {
         this.bytes = bytes;
         this.deferred = deferred;
         this.version = EntryLayout.version(bytes, 0);
@@ -88,7 +88,7 @@ public final class Entry implements Trie.Leaf {
 
     private static Entry of(byte[] bytes, Hasher hasher) {
         Hash key = EntryLayout.scope(bytes, 0)
-                .place(bytes, EntryLayout.HEADER_BYTES, EntryLayout.keyLength(bytes, 0), hasher);
+                .position(bytes, EntryLayout.HEADER_BYTES, EntryLayout.keyLength(bytes, 0), hasher);
         int contentLength = bytes.length - EntryLayout.CONTENT_AT - EntryLayout.sealLength(bytes, 0);
         Hash contentHash = hasher.hash(Domain.ENTRY, bytes, EntryLayout.CONTENT_AT, contentLength);
         return new Entry(bytes, key, contentHash, hasher.leaf(key, contentHash), null);
@@ -112,7 +112,7 @@ public final class Entry implements Trie.Leaf {
     }
 
     /** Returns this unsealed entry with a seal that is computed when the entry is first encoded. */
-    public Entry sealedLater(LateSeal seal) {
+    public Entry sealedLater(DeferredSeal seal) {
         return new Entry(bytes, key, contentHash, hash, seal);
     }
 
@@ -166,7 +166,7 @@ public final class Entry implements Trie.Leaf {
     }
 
     /** Returns the size charged against the state's limits: the encoded length, with a deferred seal at its maximum. */
-    public int heldLength() {
+    public int accountedLength() {
         return bytes.length + (deferred == null ? 0 : SEAL_BYTES_MAX);
     }
 
@@ -189,7 +189,7 @@ public final class Entry implements Trie.Leaf {
         }
     }
 
-    /** Returns the trie position, {@link Scope#place} of the key. Entries at the same position replace each other. */
+    /** Returns the trie position, {@link Scope#position} of the key. Entries at the same position replace each other. */
     @Override
     public Hash key() {
         return key;
@@ -221,7 +221,7 @@ public final class Entry implements Trie.Leaf {
     }
 
     /** Returns whether the owner may write this key. Some keys restrict their writers: see {@link OwnedName}. */
-    public boolean isByOwnerOfKey() {
+    public boolean isAuthorised() {
         return OwnedName.admits(bytes, EntryLayout.HEADER_BYTES, keyLength(), owner());
     }
 

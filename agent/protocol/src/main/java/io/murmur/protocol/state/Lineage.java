@@ -36,7 +36,7 @@ final class Lineage {
     Lineage then(Root before, List<Entry> delta) {
         long bytes = 0;
         for (Entry entry : delta) {
-            bytes += entry.heldLength();
+            bytes += entry.accountedLength();
         }
         if (delta.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
             return NONE;

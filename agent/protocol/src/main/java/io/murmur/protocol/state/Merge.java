@@ -75,7 +75,7 @@ final class Merge {
 
     /** Returns how many bytes the state grows by if {@code entry} replaces {@code own}. */
     static int growth(Entry entry, @Nullable Entry own) {
-        return entry.heldLength() - (own == null ? 0 : own.heldLength());
+        return entry.accountedLength() - (own == null ? 0 : own.accountedLength());
     }
 
     /** Returns whether the peer's higher watermark covers a local entry, in which case the peer is authoritative. */

@@ -52,7 +52,7 @@ public final class OwnedName {
     }
 
     /**
-     * Returns whether the agent with this public key hash may write a key. Stronger than {@link Entry#isByOwnerOfKey},
+     * Returns whether the agent with this public key hash may write a key. Stronger than {@link Entry#isAuthorised},
      * which checks only the id.
      */
     public static boolean admits(byte[] key, Hash identity) {

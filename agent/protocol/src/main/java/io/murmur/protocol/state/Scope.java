@@ -35,11 +35,11 @@ public enum Scope {
      * Returns the trie position of a key in this scope: the key's hash, with the first bit 0 for swarm scope and 1
      * otherwise. Swarm and group entries thus each occupy one half of the trie, with its own hash.
      */
-    public Hash place(byte[] key, Hasher hasher) {
-        return place(key, 0, key.length, hasher);
+    public Hash position(byte[] key, Hasher hasher) {
+        return position(key, 0, key.length, hasher);
     }
 
-    Hash place(byte[] bytes, int offset, int length, Hasher hasher) {
+    Hash position(byte[] bytes, int offset, int length, Hasher hasher) {
         return hasher.key(bytes, offset, length).withFirstBit(this != SWARM);
     }
 

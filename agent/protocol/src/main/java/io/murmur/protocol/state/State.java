@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * received the same entries therefore have the same state, regardless of order and duplication. For each key and scope
  * the last writer wins, as {@link Entry#supersedes} defines.
  *
- * <p><b>Scopes.</b> One half of the trie stores swarm-scoped entries, the other group-scoped ones ({@link Scope#place}).
+ * <p><b>Scopes.</b> One half of the trie stores swarm-scoped entries, the other group-scoped ones ({@link Scope#position}).
  * Members of one group compare the full root. Agents of different groups compare the root of the swarm half.
  *
  * <p><b>Garbage collection.</b> A deletion leaves a tombstone, which must eventually be dropped without resurrecting the
@@ -116,10 +116,10 @@ public final class State {
 
     /** Returns the entry for a key in a scope, which may be a tombstone, or null. */
     public @Nullable Entry get(Scope scope, byte[] key, Hasher hasher) {
-        return trie.get(scope.place(key, hasher));
+        return trie.get(scope.position(key, hasher));
     }
 
-    /** Returns the entry at this {@link Scope#place}, which may be a tombstone, or null. */
+    /** Returns the entry at this {@link Scope#position}, which may be a tombstone, or null. */
     public @Nullable Entry get(Hash key) {
         return trie.get(key);
     }
@@ -331,7 +331,7 @@ public final class State {
         for (Hash key : keys) {
             Entry own = trie.get(key);
             if (own != null) {
-                total -= own.heldLength();
+                total -= own.accountedLength();
                 dead -= own.isTombstone() ? 1 : 0;
             }
         }

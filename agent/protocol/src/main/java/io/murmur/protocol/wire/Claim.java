@@ -46,7 +46,7 @@ record Claim(Member member, long source) {
         if (label == null) {
             return null;
         }
-        if (!Zone.isOne(label)) {
+        if (!Zone.isValid(label)) {
             in.reject(Malformed.TEXT);
             return null;
         }

@@ -63,7 +63,7 @@ public final class DatagramLayout {
      * Returns whether a well-formed datagram carries entries or claims. Reads only the header, so a transport can use
      * it.
      */
-    public static boolean carriesNews(byte[] bytes, int offset) {
+    public static boolean carriesUpdates(byte[] bytes, int offset) {
         return (bytes[offset + FLAGS_AT] & UPDATES) != 0;
     }
 

@@ -42,7 +42,7 @@ public final class DatagramReader {
                 messages.add(message);
             }
         }
-        if (in.error() == null && hasUpdates != DatagramLayout.carriesNews(bytes, start)) {
+        if (in.error() == null && hasUpdates != DatagramLayout.carriesUpdates(bytes, start)) {
             in.reject(Malformed.FLAGS);
         }
         return in.error();

@@ -109,7 +109,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     /** Returns the number of free bytes. */
-    public int room() {
+    public int remaining() {
         return limit - position;
     }
 
@@ -347,7 +347,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean startMessage(int kind, int bodyBytes) {
-        if (room() < 1 + bodyBytes) {
+        if (remaining() < 1 + bodyBytes) {
             return false;
         }
         bytes[position++] = (byte) kind;

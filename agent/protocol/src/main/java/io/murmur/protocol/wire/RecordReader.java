@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what {@link RecordWriter} wrote. Errors are sticky rather than thrown: after one, every field reads as 0 or
- * empty. The caller checks {@link #isWhole} at the end.
+ * empty. The caller checks {@link #isComplete} at the end.
  */
 public final class RecordReader {
     private final byte[] bytes;
@@ -22,7 +22,7 @@ public final class RecordReader {
     }
 
     /** Returns whether every field was present and valid, and no bytes remain. */
-    public boolean isWhole() {
+    public boolean isComplete() {
         return !failed && position == bytes.length;
     }
 

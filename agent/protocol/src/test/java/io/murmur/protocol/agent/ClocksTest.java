@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Event.ClockChange;
 import io.murmur.protocol.host.Event.ClockChanged;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -26,7 +26,7 @@ class ClocksTest {
 
     @Test
     void anAgentWithASlowClockKeepsWorkingAndReportsTheSkew() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         int late = join(-120 * SECOND);
         swarm.run(5 * SECOND);
         swarm.put(0, "shape", "square");
@@ -43,7 +43,7 @@ class ClocksTest {
 
     @Test
     void versionsFromAFastClockNeverOverrideLaterWrites() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         int early = join(40 * SECOND);
         swarm.put(early, "color", "green");
         swarm.put(early, "job", "run");
@@ -64,7 +64,7 @@ class ClocksTest {
 
     @Test
     void anAgentCorrectsFutureVersionsAfterARestart() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         int early = swarm.join();
         swarm.clock(early, 3_600 * SECOND);
         swarm.put(early, "color", "green");
@@ -115,7 +115,7 @@ class ClocksTest {
 
     @Test
     void oneWrongClockDoesNotShiftTheOthers() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         int wrong = join(-3_600 * SECOND);
         swarm.run(LONG);
         assertEquals(List.of(wrong), skewedAgents());
@@ -123,7 +123,7 @@ class ClocksTest {
 
     @Test
     void twoAgentsWithDifferentClocksBothReportSkew() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         swarm.clock(1, 30 * SECOND);
         swarm.run(5 * SECOND);
         assertEquals(List.of(0, 1), skewedAgents().stream().sorted().toList());
@@ -142,7 +142,7 @@ class ClocksTest {
         swarm.put(1, "b", "2");
         swarm.run(10 * SECOND);
         assertEquals(List.of(late), skewedAgents());
-        assertEquals(new Outcome.Refused(Refusal.CLOCK), swarm.put(late, "a", "3"));
+        assertEquals(new Outcome.Rejected(WriteRejection.CLOCK), swarm.put(late, "a", "3"));
         assertTrue(swarm.put(late, "own", Swarm.bytes("4"), Scope.AGENT) instanceof Outcome.Written);
         swarm.clock(late, 0);
         swarm.run(5 * SECOND);
@@ -160,7 +160,7 @@ class ClocksTest {
 
     /** Returns the last of four agents. */
     private int joinAndSetAllClocksAhead() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         join(0);
         int last = join(0);
         swarm.run(5 * SECOND);
@@ -184,7 +184,7 @@ class ClocksTest {
     /** Returns the agents whose latest report is that their clock is skewed. */
     private List<Integer> skewedAgents() {
         LinkedHashMap<Integer, ClockChange> last = new LinkedHashMap<>();
-        swarm.chronicle().observations().forEach(seen -> {
+        swarm.history().observations().forEach(seen -> {
             if (seen.event() instanceof ClockChanged(ClockChange change, long _) && change.compares()) {
                 last.put(seen.agent(), change);
             }

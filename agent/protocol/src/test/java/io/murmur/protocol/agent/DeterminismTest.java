@@ -24,12 +24,12 @@ class DeterminismTest {
         swarm.delete(5, "key1");
         swarm.network().only((from, to) -> from % 2 == to % 2);
         swarm.run(20 * SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.restart(3, 1, 0);
         swarm.put(7, "long", new byte[12_000]);
         swarm.act(8, agent -> agent.leave(swarm.nowNanos()));
         swarm.run(20 * SECOND);
-        return swarm.chronicle().transcript();
+        return swarm.history().transcript();
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
@@ -50,12 +50,12 @@ class OwnedKeysProperties {
                 assertInstanceOf(Outcome.Written.class, outcome);
                 last = value;
             } else {
-                assertEquals(new Outcome.Refused(Refusal.KEY_OWNER), outcome);
+                assertEquals(new Outcome.Rejected(WriteRejection.KEY_OWNER), outcome);
                 intrude(swarm, agent, key);
             }
             swarm.run(20 * MILLI);
         }
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(swarm::agrees, 60 * SECOND));
         for (int i = 0; i < AGENTS; i++) {
             assertEquals(last, value(swarm, i, key));
@@ -77,7 +77,7 @@ class OwnedKeysProperties {
     @Example
     void versionRepairDoesNotRewriteKeysOwnedByOthers() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 5);
-        swarm.tellTime();
+        swarm.sendTimestamps();
         int early = swarm.join();
         int owner = swarm.join(early);
         swarm.run(SECOND);

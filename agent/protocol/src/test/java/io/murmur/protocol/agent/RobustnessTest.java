@@ -60,10 +60,10 @@ class RobustnessTest {
             switch (random.nextInt(16)) {
                 case 0 -> rig.run(random.nextInt(50) * MILLI);
                 case 1 -> command(rig, leaves && i > LIFE * 9 / 10);
-                case 2, 3, 4, 5 -> rig.hear(random.nextInt(9), mutations.next());
-                case 6, 7 -> rig.hear(1 + random.nextInt(7), hostile(rig));
+                case 2, 3, 4, 5 -> rig.receive(random.nextInt(9), mutations.next());
+                case 6, 7 -> rig.receive(1 + random.nextInt(7), hostile(rig));
                 case 8 -> rig.agent().fire(rig.nowNanos(), ((long) (1 + random.nextInt(7)) << 56) | random.nextInt(50));
-                default -> rig.hear(1 + random.nextInt(7), corpus.get(random.nextInt(corpus.size())));
+                default -> rig.receive(1 + random.nextInt(7), corpus.get(random.nextInt(corpus.size())));
             }
             if (i % 500 == 0) {
                 rig.host().takeSent();
@@ -84,7 +84,7 @@ class RobustnessTest {
             case 3 -> agent.seeds(rig.nowNanos(), SeedList.of(List.of(Swarm.address(random.nextInt(20)))));
             case 4 -> {
                 Hash content = Hash.of(random.nextLong(), 1, 2, 3);
-                EntryDraft.LongValue value = new EntryDraft.LongValue(content, 1 + random.nextInt(5_000));
+                EntryDraft.LargeValue value = new EntryDraft.LargeValue(content, 1 + random.nextInt(5_000));
                 if (agent.write(rig.nowNanos(), new EntryDraft(Bytes.of(key), value, scope), null)
                         instanceof Outcome.Written(Entry entry)) {
                     agent.fetch(rig.nowNanos(), entry);
@@ -145,8 +145,8 @@ class RobustnessTest {
     @Example
     void rejectsAndReportsAnEmptyDatagram() {
         Rig rig = new Rig(2, settings());
-        rig.hear(1, new byte[0]);
-        assertEquals(1, rig.events(Event.DatagramRefused.class).size());
-        assertTrue(rig.said().isEmpty());
+        rig.receive(1, new byte[0]);
+        assertEquals(1, rig.events(Event.DatagramRejected.class).size());
+        assertTrue(rig.sent().isEmpty());
     }
 }

@@ -62,10 +62,10 @@ class ChoiceProperties {
             @ForAll Random random, @ForAll @IntRange(min = 1, max = 40) int count, @ForAll boolean apart) {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
-        ChoiceWish request = new ChoiceWish(count, BY_BOTH, apart, "job");
-        List<Long> chosen = ids(AgentChoice.of(members, conditions::get, request));
+        SelectionRequest request = new SelectionRequest(count, BY_BOTH, apart, "job");
+        List<Long> chosen = ids(AgentSelector.of(members, conditions::get, request));
         Collections.shuffle(members, random);
-        assertEquals(chosen, ids(AgentChoice.of(members, new HashMap<>(conditions)::get, request)));
+        assertEquals(chosen, ids(AgentSelector.of(members, new HashMap<>(conditions)::get, request)));
         assertEquals(count, new HashSet<>(chosen).size());
     }
 
@@ -73,8 +73,8 @@ class ChoiceProperties {
     void selectsTheHighestScores(@ForAll Random random, @ForAll @IntRange(min = 1, max = 59) int count) {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
-        List<RankedAgent> all = AgentChoice.of(members, conditions::get, new ChoiceWish(60, BY_BOTH, false, ""));
-        List<RankedAgent> chosen = AgentChoice.of(members, conditions::get, new ChoiceWish(count, BY_BOTH, false, ""));
+        List<RankedAgent> all = AgentSelector.of(members, conditions::get, new SelectionRequest(60, BY_BOTH, false, ""));
+        List<RankedAgent> chosen = AgentSelector.of(members, conditions::get, new SelectionRequest(count, BY_BOTH, false, ""));
         assertEquals(all.subList(0, count), chosen);
         assertTrue(chosen.getLast().score() >= all.get(count).score());
     }
@@ -83,7 +83,7 @@ class ChoiceProperties {
     void zoneSpreadingIsEvenAcrossRegions(@ForAll Random random, @ForAll @IntRange(min = 1, max = 15) int each) {
         List<Member> members = members(60, 4);
         List<RankedAgent> chosen =
-                AgentChoice.of(members, conditions(members, random)::get, new ChoiceWish(4 * each, BY_BOTH, true, ""));
+                AgentSelector.of(members, conditions(members, random)::get, new SelectionRequest(4 * each, BY_BOTH, true, ""));
         Map<String, Integer> regions = new HashMap<>();
         chosen.forEach(
                 candidate -> regions.merge(candidate.member().zone().label().substring(0, 8), 1, Integer::sum));
@@ -95,11 +95,11 @@ class ChoiceProperties {
         List<Member> members = members(60, 4);
         int moved = 0;
         for (int job = 0; job < 50; job++) {
-            ChoiceWish request = new ChoiceWish(1, Map.of(), false, "job-" + job);
-            long before = ids(AgentChoice.of(members, _ -> null, request)).getFirst();
+            SelectionRequest request = new SelectionRequest(1, Map.of(), false, "job-" + job);
+            long before = ids(AgentSelector.of(members, _ -> null, request)).getFirst();
             List<Member> left = new ArrayList<>(members);
             long missing = left.remove(gone).id();
-            long after = ids(AgentChoice.of(left, _ -> null, request)).getFirst();
+            long after = ids(AgentSelector.of(left, _ -> null, request)).getFirst();
             assertTrue(before == after || before == missing);
             moved += before == after ? 0 : 1;
         }
@@ -111,8 +111,8 @@ class ChoiceProperties {
         List<Member> members = List.of(member(1, ""), member(2, ""), member(3, ""));
         Map<Long, AgentCondition> conditions =
                 Map.of(1L, AgentCondition.of(0.5, 1_000_000), 2L, AgentCondition.of(0.0, 16_000_000));
-        ChoiceWish request = new ChoiceWish(3, BY_BOTH, false, "");
-        List<RankedAgent> chosen = AgentChoice.of(members, conditions::get, request);
+        SelectionRequest request = new SelectionRequest(3, BY_BOTH, false, "");
+        List<RankedAgent> chosen = AgentSelector.of(members, conditions::get, request);
         assertEquals(List.of(2L, 1L, 3L), ids(chosen));
         assertEquals(
                 Map.of(Criterion.LOAD, 750, Criterion.LATENCY, 750),
@@ -121,7 +121,7 @@ class ChoiceProperties {
         assertEquals(0, chosen.get(2).score());
         assertEquals(
                 1,
-                AgentChoice.of(members.subList(0, 1), conditions::get, request).size());
+                AgentSelector.of(members.subList(0, 1), conditions::get, request).size());
     }
 
     @Example
@@ -137,7 +137,7 @@ class ChoiceProperties {
         assertEquals(condition, AgentCondition.read(published));
         assertNull(AgentCondition.read(broken));
         assertNull(AgentCondition.read(other));
-        assertTrue(!condition.isNews(new AgentCondition(4, 5)) && condition.isNews(new AgentCondition(5, 4)));
-        assertTrue(condition.isNews(null));
+        assertTrue(!condition.differsFrom(new AgentCondition(4, 5)) && condition.differsFrom(new AgentCondition(5, 4)));
+        assertTrue(condition.differsFrom(null));
     }
 }

@@ -43,7 +43,7 @@ record ExpirySwarm(Swarm swarm) {
     private @Nullable String read(Agent agent, String key) {
         Entry entry =
                 agent.state().get(Scope.SWARM, Swarm.bytes(key), swarm.tools().hasher());
-        return entry == null || entry.isTombstone() || agent.ends().hide(entry)
+        return entry == null || entry.isTombstone() || agent.expiries().isExpired(entry)
                 ? null
                 : new String(entry.value(), StandardCharsets.UTF_8);
     }

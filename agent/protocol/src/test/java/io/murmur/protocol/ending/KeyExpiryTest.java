@@ -23,7 +23,7 @@ class KeyExpiryTest {
         assertTrue(keys.allRead("session", "on"));
         swarm.run(20 * MILLI);
         assertTrue(keys.allRead("session", null));
-        assertEquals(10, swarm.chronicle().events(Event.EntryEnded.class).count());
+        assertEquals(10, swarm.history().events(Event.EntryExpired.class).count());
         assertEquals(2, keys.held(0), "the entry and its expiry record");
         swarm.run(11 * SECOND);
         keys.agree();
@@ -52,7 +52,7 @@ class KeyExpiryTest {
         swarm.run(60 * SECOND);
         assertEquals(null, keys.read(0, "session"));
         assertEquals("second", keys.read(8, "session"));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> keys.allRead("session", "second") && swarm.agrees(), 60 * SECOND));
         swarm.run(60 * SECOND);
         assertTrue(keys.allRead("session", "second"));
@@ -66,7 +66,7 @@ class KeyExpiryTest {
             assertTrue(keys.allRead("session", "beat " + beat));
         }
         assertEquals(2, keys.held(0));
-        assertEquals(1, swarm.agent(0).ends().size());
+        assertEquals(1, swarm.agent(0).expiries().size());
         swarm.run(2_010 * MILLI);
         assertTrue(keys.allRead("session", null));
     }
@@ -78,7 +78,7 @@ class KeyExpiryTest {
         swarm.put(6, "session", "second");
         keys.agree();
         assertEquals(1, keys.held(0));
-        assertEquals(0, swarm.agent(3).ends().size());
+        assertEquals(0, swarm.agent(3).expiries().size());
         swarm.run(60 * SECOND);
         assertTrue(keys.allRead("session", "second"));
     }
@@ -106,7 +106,7 @@ class KeyExpiryTest {
     /** The first version is an hour ahead, so no other agent accepts it. */
     @Test
     void aKeyExpiresEvenIfItsVersionWasCorrected() {
-        swarm.tellTime();
+        swarm.sendTimestamps();
         swarm.clock(3, 3_600 * SECOND);
         keys.put(3, "session", "on", seconds(30));
         swarm.clock(3, 0);

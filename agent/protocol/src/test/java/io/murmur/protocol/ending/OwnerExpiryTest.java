@@ -31,9 +31,9 @@ class OwnerExpiryTest {
         assertTrue(swarm.until(() -> keys.read(5, "web") == null, 10 * SECOND));
         assertEquals("10.0.0.2", keys.read(2, "web"));
         swarm.run(200 * SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> keys.allRead("web", "10.0.0.2"), 30 * SECOND));
-        assertTrue(swarm.chronicle().events(Event.EntryReturned.class).count() >= 7);
+        assertTrue(swarm.history().events(Event.EntryRevived.class).count() >= 7);
     }
 
     @Test
@@ -67,7 +67,7 @@ class OwnerExpiryTest {
         swarm.delete(2, "web");
         keys.agree();
         assertEquals(0, keys.held(6));
-        assertEquals(0, swarm.agent(6).ends().size());
+        assertEquals(0, swarm.agent(6).expiries().size());
     }
 
     /** The watermark passes the key's version long before it expires. */

@@ -52,26 +52,26 @@ class EventRingTest {
     @Test
     void aSlotIsNotOverwrittenWithinItsHoldTime() {
         Set<Bytes> keys = new HashSet<>();
-        for (int i = 0; i < EventRing.PLACES; i++) {
-            EventRing.Turn slot = EventRing.next(state, AGENT, 1_000, HOLD, hasher);
+        for (int i = 0; i < EventRing.SLOTS; i++) {
+            EventRing.Slot slot = EventRing.next(state, AGENT, 1_000, HOLD, hasher);
             assertTrue(slot.waitMillis() <= 0);
             keys.add(slot.key());
             write(slot.key().toArray(), 1_000 + i, event("").encode());
         }
-        assertEquals(EventRing.PLACES, keys.size());
-        EventRing.Turn full = EventRing.next(state, AGENT, 1_500, HOLD, hasher);
+        assertEquals(EventRing.SLOTS, keys.size());
+        EventRing.Slot full = EventRing.next(state, AGENT, 1_500, HOLD, hasher);
         assertEquals(1_500, full.waitMillis());
-        EventRing.Turn next = EventRing.next(state, AGENT, 1_000 + HOLD, HOLD, hasher);
+        EventRing.Slot next = EventRing.next(state, AGENT, 1_000 + HOLD, HOLD, hasher);
         assertTrue(next.waitMillis() <= 0);
         assertTrue(keys.contains(next.key()), "the ring grows");
         write(next.key().toArray(), 1_000 + HOLD, event("").encode());
-        assertEquals(EventRing.PLACES, state.size());
+        assertEquals(EventRing.SLOTS, state.size());
         assertEquals(1, EventRing.next(state, AGENT, 1_000 + HOLD, HOLD, hasher).waitMillis());
     }
 
     @Test
     void aBackwardClockStepDoesNotExtendTheHoldTime() {
-        for (int i = 0; i < EventRing.PLACES; i++) {
+        for (int i = 0; i < EventRing.SLOTS; i++) {
             write(EventRing.key(AGENT, i), 900_000, event("").encode());
         }
         assertEquals(HOLD, EventRing.next(state, AGENT, 1_000, HOLD, hasher).waitMillis());
@@ -97,11 +97,11 @@ class EventRingTest {
     @Test
     void malformedEventsDecodeToNull() {
         byte[] encoded = new SwarmEvent(
-                        "uptime", Bytes.NONE, Audience.ALL, new Inquiry(new Address(1, 2, 65_535), 7, 2_000, 3))
+                        "uptime", Bytes.NONE, Audience.ALL, new QueryHeader(new Address(1, 2, 65_535), 7, 2_000, 3))
                 .encode();
         SwarmEvent read = SwarmEvent.decode(encoded);
         assertNotNull(read);
-        assertEquals(new Inquiry(new Address(1, 2, 65_535), 7, 2_000, 3), read.inquiry());
+        assertEquals(new QueryHeader(new Address(1, 2, 65_535), 7, 2_000, 3), read.query());
         for (int length = 0; length < encoded.length; length++) {
             assertNull(SwarmEvent.decode(Arrays.copyOf(encoded, length)), "of " + length + " bytes");
         }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.testing.Swarm;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a writer that is too fast gets back-pressure, and that accepted writes are never lost. */
 class BackPressureTest {
-    private static final Outcome BUSY = new Outcome.Refused(Refusal.BUSY);
+    private static final Outcome BUSY = new Outcome.Rejected(WriteRejection.BUSY);
 
     @Test
     void aFastWriterGetsBackPressureAndNoAcceptedWriteIsLost() {
@@ -36,7 +36,7 @@ class BackPressureTest {
         assertTrue(rejected > 0);
         assertEquals(
                 rejected,
-                swarm.chronicle().count(Event.WriteRefused.class, rejection -> rejection.reason() == Refusal.BUSY));
+                swarm.history().count(Event.WriteRejected.class, rejection -> rejection.reason() == WriteRejection.BUSY));
         assertTrue(swarm.until(swarm::agrees, 20 * SECOND));
         assertEquals(accepted.size(), swarm.agent(4).state().size());
         assertTrue(swarm.put(0, "later", "v") instanceof Outcome.Written, "it may write again");
@@ -75,11 +75,11 @@ class BackPressureTest {
         for (int i = 0; i < 3; i++) {
             assertTrue(swarm.put(0, "k" + i, "v") instanceof Outcome.Written);
         }
-        assertEquals(new Outcome.Refused(Refusal.FULL), swarm.put(0, "k3", "v"));
-        assertEquals(new Outcome.Refused(Refusal.KEY_SIZE), swarm.put(0, "", "v"));
-        assertEquals(new Outcome.Refused(Refusal.KEY_SIZE), swarm.put(0, "123456789", "v"));
-        assertEquals(new Outcome.Refused(Refusal.VALUE_SIZE), swarm.put(0, "k0", "12345678901"));
+        assertEquals(new Outcome.Rejected(WriteRejection.FULL), swarm.put(0, "k3", "v"));
+        assertEquals(new Outcome.Rejected(WriteRejection.KEY_SIZE), swarm.put(0, "", "v"));
+        assertEquals(new Outcome.Rejected(WriteRejection.KEY_SIZE), swarm.put(0, "123456789", "v"));
+        assertEquals(new Outcome.Rejected(WriteRejection.VALUE_SIZE), swarm.put(0, "k0", "12345678901"));
         assertEquals(3, swarm.agent(0).state().size());
-        assertEquals(4, swarm.chronicle().events(Event.WriteRefused.class).count());
+        assertEquals(4, swarm.history().events(Event.WriteRejected.class).count());
     }
 }

@@ -39,13 +39,13 @@ class ContentFetcherProperties {
         Hash hash = swarm.tools().hasher().value(content.toArray(), 0, content.length());
         swarm.host(0).store(hash, content);
         EntryDraft draft = new EntryDraft(
-                Bytes.of(Swarm.bytes("key")), new EntryDraft.LongValue(hash, content.length()), Scope.SWARM);
+                Bytes.of(Swarm.bytes("key")), new EntryDraft.LargeValue(hash, content.length()), Scope.SWARM);
         swarm.act(0, agent -> agent.write(swarm.nowNanos(), draft, null));
         return hash;
     }
 
     private static long fetched(Swarm swarm) {
-        return swarm.chronicle().events(Event.ContentFetched.class).count();
+        return swarm.history().events(Event.ContentFetched.class).count();
     }
 
     /** Returns lengths at and around part and window boundaries. */
@@ -72,7 +72,7 @@ class ContentFetcherProperties {
             assertTrue(attempt < 5, () -> fetched(swarm) + " have it");
             retryFailedFetches(swarm);
         }
-        swarm.chronicle()
+        swarm.history()
                 .events(Event.ContentFetched.class)
                 .forEach(event -> assertEquals(new Event.ContentFetched(hash, content), event));
     }
@@ -84,7 +84,7 @@ class ContentFetcherProperties {
 
     /** A fetch fails after many consecutive timeouts. An application read starts the next one. */
     private static void retryFailedFetches(Swarm swarm) {
-        swarm.chronicle().observations().stream()
+        swarm.history().observations().stream()
                 .filter(observed -> observed.event() instanceof Event.ContentMissing)
                 .toList()
                 .forEach(missing -> swarm.act(
@@ -115,7 +115,7 @@ class ContentFetcherProperties {
         assertTrue(swarm.until(() -> fetched(swarm) == 1, 60 * SECOND), "within a minute");
         assertEquals(
                 1,
-                swarm.chronicle().count(Event.ContentFetched.class, new Event.ContentFetched(hash, content)::equals));
+                swarm.history().count(Event.ContentFetched.class, new Event.ContentFetched(hash, content)::equals));
     }
 
     @Property(tries = 20)
@@ -126,7 +126,7 @@ class ContentFetcherProperties {
         refer(swarm, content);
         assertTrue(swarm.until(() -> fetched(swarm) == 4, 10 * SECOND));
         swarm.crash(0);
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> fetched(swarm) == 5, 120 * SECOND), "the one that was cut off");
     }
 
@@ -143,7 +143,7 @@ class ContentFetcherProperties {
     }
 
     private static long countSent(Swarm swarm, Class<? extends Message> kind) {
-        return swarm.chronicle().sendings().stream()
+        return swarm.history().sendings().stream()
                 .map(History.Transmission::datagram)
                 .flatMap(datagram -> datagram.messages().stream())
                 .filter(kind::isInstance)

@@ -97,11 +97,11 @@ class ContentFetcherTest {
     @Test
     void fetchesEagerlyFromTheOwnerAndCompletesWithTheLastPart() {
         Bytes content = content(2 * PART + 500);
-        rig.hear(2, new Message.Push(0, reference(content)));
+        rig.receive(2, new Message.Push(0, reference(content)));
         assertEquals(List.of(new Request(OWNER, 0)), requests(content));
-        rig.hear(OWNER, chunk(content, 0), chunk(content, PART));
+        rig.receive(OWNER, chunk(content, 0), chunk(content, PART));
         assertEquals(List.of(), outcomes());
-        rig.hear(OWNER, chunk(content, 2 * PART));
+        rig.receive(OWNER, chunk(content, 2 * PART));
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
     }
 
@@ -114,9 +114,9 @@ class ContentFetcherTest {
                 .prefix());
         assertTrue(rig.agent().fetchKey(rig.nowNanos(), name.prefix()));
         Bytes forged = ContentFetcherProperties.content(PublicKeyContent.BYTES, 7);
-        rig.hear(requests(name).getFirst().peer(), chunk(name, forged, 0));
+        rig.receive(requests(name).getFirst().peer(), chunk(name, forged, 0));
         assertEquals(List.of(), outcomes());
-        rig.hear(requests(name).getFirst().peer(), chunk(name, key, 0));
+        rig.receive(requests(name).getFirst().peer(), chunk(name, key, 0));
         assertEquals(List.of(new Event.ContentFetched(name, key)), outcomes());
     }
 
@@ -124,7 +124,7 @@ class ContentFetcherTest {
     void valuesAboveTheEagerLimitAreFetchedOnDemand() {
         Bytes content = content((1 << 20) + 1);
         Entry reference = reference(content);
-        rig.hear(2, new Message.Push(0, reference));
+        rig.receive(2, new Message.Push(0, reference));
         assertEquals(List.of(), requests(content));
         assertTrue(rig.agent().fetch(rig.nowNanos(), reference));
         assertEquals(List.of(new Request(OWNER, 0)), requests(content));
@@ -135,7 +135,7 @@ class ContentFetcherTest {
         Bytes content = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         for (int offset : new int[] {PART, 0, 0, 2 * PART, PART, 0, PART, 2 * PART, 2 * PART}) {
-            rig.hear(OWNER, chunk(content, offset));
+            rig.receive(OWNER, chunk(content, offset));
         }
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
     }
@@ -146,13 +146,13 @@ class ContentFetcherTest {
         Bytes other = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         requests(content);
-        rig.hear(2, chunk(content, 0), chunk(content, PART)); // no request went to this peer
-        rig.hear(OWNER, chunk(other, 0)); // this value was never requested
+        rig.receive(2, chunk(content, 0), chunk(content, PART)); // no request went to this peer
+        rig.receive(OWNER, chunk(other, 0)); // this value was never requested
         Bytes tooMuch = content(PART + 1);
-        rig.hear(OWNER, new Message.Chunk(hash(content), content.length(), 2 * PART, tooMuch.part(0, PART)));
+        rig.receive(OWNER, new Message.Chunk(hash(content), content.length(), 2 * PART, tooMuch.part(0, PART)));
         assertEquals(List.of(), outcomes());
         assertEquals(List.of(), requests(content), "no failover");
-        rig.hear(OWNER, chunk(content, 0), chunk(content, PART));
+        rig.receive(OWNER, chunk(content, 0), chunk(content, PART));
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
     }
 
@@ -162,11 +162,11 @@ class ContentFetcherTest {
         Bytes forged = ContentFetcherProperties.content(2 * PART, 77);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         requests(content);
-        rig.hear(OWNER, chunk(hash(content), forged, 0), chunk(hash(content), forged, PART));
+        rig.receive(OWNER, chunk(hash(content), forged, 0), chunk(hash(content), forged, PART));
         assertEquals(List.of(), outcomes());
         Request next = requests(content).getFirst();
         assertEquals(0, next.offset());
-        rig.hear(next.peer(), chunk(content, 0), chunk(content, PART));
+        rig.receive(next.peer(), chunk(content, 0), chunk(content, PART));
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
     }
 
@@ -176,7 +176,7 @@ class ContentFetcherTest {
         Bytes content = content(2 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         requests(content);
-        rig.hear(OWNER, new Message.Chunk(hash(content), total, 0, content.part(0, Math.min(total, PART))));
+        rig.receive(OWNER, new Message.Chunk(hash(content), total, 0, content.part(0, Math.min(total, PART))));
         assertEquals(List.of(), outcomes());
         Request next = requests(content).getFirst();
         assertEquals(0, next.offset());
@@ -187,7 +187,7 @@ class ContentFetcherTest {
     void resumesFromTheSameOffsetAfterATimeout() {
         Bytes content = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        rig.hear(OWNER, chunk(content, 0));
+        rig.receive(OWNER, chunk(content, 0));
         requests(content);
         rig.run(SECOND);
         Request next = requests(content).getFirst();
@@ -204,7 +204,7 @@ class ContentFetcherTest {
         while (outcomes.isEmpty()) {
             Request request = requests(content).getFirst();
             assertTrue(attempts++ < 13, "too many requests");
-            rig.hear(request.peer(), nothing(hash(content)));
+            rig.receive(request.peer(), nothing(hash(content)));
             outcomes = outcomes();
         }
         assertEquals(List.of(new Event.ContentMissing(hash(content))), outcomes);
@@ -223,7 +223,7 @@ class ContentFetcherTest {
         int attempts = 0;
         for (List<Request> requests = requests(content); !requests.isEmpty(); requests = requests(content)) {
             assertTrue(attempts++ < 14, "too many requests");
-            rig.hear(requests.getFirst().peer(), chunk(hash(content), forged, 0));
+            rig.receive(requests.getFirst().peer(), chunk(hash(content), forged, 0));
         }
         assertEquals(List.of(new Event.ContentMissing(hash(content))), outcomes());
     }
@@ -235,7 +235,7 @@ class ContentFetcherTest {
         rig.agent().fetch(rig.nowNanos(), reference(content));
         requests(content);
         for (int i = 0; i < 50; i++) {
-            rig.hear(OWNER, chunk(content, PART)).run(20 * MILLI);
+            rig.receive(OWNER, chunk(content, PART)).run(20 * MILLI);
         }
         assertFalse(requests(content).isEmpty());
     }
@@ -263,7 +263,7 @@ class ContentFetcherTest {
         assertFalse(rig.agent().fetch(rig.nowNanos(), reference(contents.get(16))));
         assertEquals(List.of(), requests(contents.get(16)));
         Bytes first = contents.getFirst();
-        rig.hear(OWNER, new Message.Chunk(hash(first), first.length(), 0, first));
+        rig.receive(OWNER, new Message.Chunk(hash(first), first.length(), 0, first));
         assertEquals(1, outcomes().size());
         assertTrue(rig.agent().fetch(rig.nowNanos(), reference(contents.get(16))));
     }
@@ -282,7 +282,7 @@ class ContentFetcherTest {
         Entry absurd = Seals.sealed(Entry.reference(
                 rig.origin(OWNER, 0, Scope.SWARM), Swarm.bytes("k"), hash(content(1)), Long.MAX_VALUE, rig.hasher()));
         assertFalse(rig.agent().fetch(rig.nowNanos(), absurd));
-        rig.hear(2, new Message.Push(0, absurd));
+        rig.receive(2, new Message.Push(0, absurd));
         assertEquals(absurd, rig.agent().state().get(absurd.key()));
     }
 
@@ -291,9 +291,9 @@ class ContentFetcherTest {
     void servesAWindowFromTheRequestedOffsetAndNothingBeyondTheEnd(int offset) {
         Bytes content = content(3 * PART);
         rig.host().store(hash(content), content);
-        rig.run(50 * MILLI).said();
-        rig.hear(2, new Message.Fetch(hash(content), offset));
-        List<Message> chunks = rig.saidTo(Swarm.address(2)).stream()
+        rig.run(50 * MILLI).sent();
+        rig.receive(2, new Message.Fetch(hash(content), offset));
+        List<Message> chunks = rig.sentTo(Swarm.address(2)).stream()
                 .filter(Message.Chunk.class::isInstance)
                 .toList();
         List<Message> expected = new ArrayList<>();
@@ -307,9 +307,9 @@ class ContentFetcherTest {
     void respondsWithAtMostEightPartsPerRequest() {
         Bytes content = content(100 * PART);
         rig.host().store(hash(content), content);
-        rig.run(50 * MILLI).said();
-        rig.hear(2, new Message.Fetch(hash(content), 7));
-        long chunks = rig.saidTo(Swarm.address(2)).stream()
+        rig.run(50 * MILLI).sent();
+        rig.receive(2, new Message.Fetch(hash(content), 7));
+        long chunks = rig.sentTo(Swarm.address(2)).stream()
                 .filter(Message.Chunk.class::isInstance)
                 .count();
         assertEquals(8, chunks);

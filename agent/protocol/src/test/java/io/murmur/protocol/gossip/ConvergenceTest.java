@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks an agent's convergence estimate. */
 class ConvergenceTest {
     private static Hash key(Swarm swarm) {
-        return Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
+        return Scope.SWARM.position(Swarm.bytes("key"), swarm.tools().hasher());
     }
 
     private static double share(Swarm swarm, int index) {

@@ -29,7 +29,7 @@ class CreationContextsTest {
     }
 
     private static List<CreationContext> applied(Swarm swarm) {
-        return swarm.chronicle()
+        return swarm.history()
                 .events(Event.EntryApplied.class)
                 .flatMap(applied -> Stream.ofNullable(applied.context()))
                 .toList();
@@ -42,7 +42,7 @@ class CreationContextsTest {
         swarm.run(Swarm.SECOND);
         assertEquals(
                 List.of(CONTEXT),
-                swarm.chronicle()
+                swarm.history()
                         .events(Event.EntryWritten.class)
                         .flatMap(written -> Stream.ofNullable(written.context()))
                         .toList());
@@ -63,7 +63,7 @@ class CreationContextsTest {
         swarm.network().only((from, to) -> from != 3 && to != 3);
         swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM, CONTEXT));
         swarm.run(Swarm.SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(20 * Swarm.SECOND);
         CreationContext late = applied(swarm).getLast();
         assertTrue(CONTEXT.equals(late) || budget(3).equals(late), "from the writer, or one hop later: " + late);
@@ -74,9 +74,9 @@ class CreationContextsTest {
         for (int budget = 1; budget <= CreationContext.BUDGET_MAX; budget++) {
             Rig rig = new Rig(40, settings);
             Entry entry = rig.entry(2, "key", "value", 1);
-            rig.hear(1, new Message.Push(0, entry, budget(budget)));
+            rig.receive(1, new Message.Push(0, entry, budget(budget)));
             rig.run(Swarm.SECOND);
-            List<Message.Push> pushed = rig.said().stream()
+            List<Message.Push> pushed = rig.sent().stream()
                     .filter(Message.Push.class::isInstance)
                     .map(Message.Push.class::cast)
                     .toList();
@@ -90,8 +90,8 @@ class CreationContextsTest {
     void anIgnoredEntryIsReportedWithItsContext() {
         Rig rig = new Rig(3, settings);
         Entry entry = rig.entry(2, "key", "value", 1);
-        rig.hear(1, new Message.Push(1, entry));
-        rig.hear(2, new Message.Push(1, entry, CONTEXT));
+        rig.receive(1, new Message.Push(1, entry));
+        rig.receive(2, new Message.Push(1, entry, CONTEXT));
         assertEquals(CONTEXT, rig.events(Event.EntryIgnored.class).getFirst().context());
     }
 
@@ -100,8 +100,8 @@ class CreationContextsTest {
         Rig with = new Rig(3, settings);
         Rig without = new Rig(3, settings);
         Entry entry = with.entry(2, "key", "value", 1);
-        with.hear(1, new Message.Push(1, entry, CONTEXT));
-        without.hear(1, new Message.Push(1, entry));
+        with.receive(1, new Message.Push(1, entry, CONTEXT));
+        without.receive(1, new Message.Push(1, entry));
         assertEquals(
                 without.agent().state().root(Scope.GROUP, without.hasher()),
                 with.agent().state().root(Scope.GROUP, with.hasher()));
@@ -116,7 +116,7 @@ class CreationContextsTest {
         long before = rig.footprint();
         for (int i = 0; i < 20_000; i++) { // a single key, so only the retained contexts could grow
             Entry entry = rig.entry(2, "key", "value", 20_000 - i);
-            rig.hear(1, new Message.Push(200, entry, new CreationContext(i, 1, 1, CreationContext.SAMPLED, 9)));
+            rig.receive(1, new Message.Push(200, entry, new CreationContext(i, 1, 1, CreationContext.SAMPLED, 9)));
             if (i % 100 == 0) {
                 rig.run(Swarm.SECOND / 100);
                 rig.host().takeSent();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -39,7 +39,7 @@ class DeliveryDelayTest {
                 new RecordingHost(),
                 Tools.plain(entry -> true),
                 new SeededRandom(3),
-                new Allowance(1, 1),
+                new SendBudget(1, 1),
                 roster,
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 1_000));

@@ -56,7 +56,7 @@ class DisseminationTest {
             swarm.put(75 + i, "key" + i, "value");
             assertTrue(swarm.until(swarm::agrees, SECOND));
         }
-        Map<Integer, List<Event>> applied = swarm.chronicle().observations().stream()
+        Map<Integer, List<Event>> applied = swarm.history().observations().stream()
                 .filter(observed -> observed.event() instanceof Event.EntryApplied)
                 .collect(groupingBy(History.Observation::agent, mapping(History.Observation::event, toList())));
         applied.forEach((agent, events) -> assertEquals(
@@ -87,7 +87,7 @@ class DisseminationTest {
             swarm.run(300 * MILLI);
         }
         assertTrue(swarm.until(swarm::agrees, 5 * SECOND));
-        long received = swarm.chronicle().sendings().stream()
+        long received = swarm.history().sendings().stream()
                 .flatMap(sending -> sending.datagram().messages().stream())
                 .filter(Message.Push.class::isInstance)
                 .count();
@@ -112,7 +112,7 @@ class DisseminationTest {
     /** Writes a thousand entries a second at each of ten agents. */
     private static Swarm streamed(Swarm swarm, int millis) {
         swarm.run(SECOND);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         for (int i = 0; i < millis; i++) {
             for (int writer = 0; writer < 10; writer++) {
                 swarm.put(writer, "key" + writer + "-" + i, "a value of forty bytes, as the rate has it");
@@ -125,7 +125,7 @@ class DisseminationTest {
     @Test
     void aStreamUsesFullDatagramsAndFewDigests() {
         Swarm swarm = streamed(Swarm.of(10, Settings.lan(), 17), 300);
-        List<List<Message>> datagrams = swarm.chronicle().sendings().stream()
+        List<List<Message>> datagrams = swarm.history().sendings().stream()
                 .map(sending -> sending.datagram().messages())
                 .toList();
         long carrying = datagrams.stream()
@@ -165,11 +165,11 @@ class DisseminationTest {
     @Test
     void aStreamTriggersFewRepairs() {
         Swarm swarm = streamed(knowing(4_000, 18), 300);
-        long pushes = swarm.chronicle().sendings().stream()
+        long pushes = swarm.history().sendings().stream()
                 .flatMap(sending -> sending.datagram().messages().stream())
                 .filter(Message.Push.class::isInstance)
                 .count();
-        long comparisons = swarm.chronicle().sendings().stream()
+        long comparisons = swarm.history().sendings().stream()
                 .flatMap(sending -> sending.datagram().messages().stream())
                 .filter(message -> message instanceof Message.Nodes || message instanceof Message.Leaves)
                 .count();
@@ -184,9 +184,9 @@ class DisseminationTest {
         swarm.network().latency(100 * MILLI, 101 * MILLI);
         streamed(swarm, 1_000);
         long since = swarm.nowNanos() - 500 * MILLI;
-        long rounds = swarm.chronicle().observations().stream()
+        long rounds = swarm.history().observations().stream()
                 .filter(observed -> observed.atNanos() >= since)
-                .filter(observed -> observed.event() instanceof Event.RoundBegan round && round.news() > 0)
+                .filter(observed -> observed.event() instanceof Event.RoundStarted round && round.rumours() > 0)
                 .count();
         assertTrue(rounds <= 10 * 7, rounds + " rounds of ten agents in half a second, at a round trip of 200 ms");
         assertTrue(swarm.until(swarm::agrees, 5 * SECOND));
@@ -197,11 +197,11 @@ class DisseminationTest {
     void equalRootsEndAnExchangeInOneDatagramEachWay() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 15);
         swarm.run(2 * SECOND);
-        List<History.Transmission> gossip = swarm.chronicle().sendings().stream()
+        List<History.Transmission> gossip = swarm.history().sendings().stream()
                 .filter(sending -> sending.datagram().messages().stream().noneMatch(DisseminationTest::probes))
                 .toList();
         long opened = gossip.stream().filter(DisseminationTest::opens).count();
-        long ended = swarm.chronicle().count(Event.ExchangeEnded.class, end -> end.agreement() == Event.Agreement.SAME);
+        long ended = swarm.history().count(Event.ExchangeCompleted.class, end -> end.agreement() == Event.Agreement.SAME);
         assertTrue(opened > 8);
         assertTrue(Math.abs(2 * opened - gossip.size()) <= 1);
         assertTrue(opened - ended <= 1);
@@ -221,20 +221,20 @@ class DisseminationTest {
     void aQuietSwarmBacksOffAndWakesOnAnUpdate() {
         Swarm swarm = Swarm.of(20, Settings.lan(), 16);
         swarm.run(60 * SECOND);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.run(60 * SECOND);
         double perSecond = rate(swarm, 20 * 60);
         assertTrue(perSecond <= 3, perSecond + " datagrams per agent and second");
         swarm.put(7, "key", "value");
         assertTrue(swarm.until(swarm::agrees, 300 * MILLI));
         swarm.run(60 * SECOND);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.run(30 * SECOND);
         assertTrue(rate(swarm, 20 * 30) <= 3, "it backs off again");
     }
 
     private static double rate(Swarm swarm, double agentSeconds) {
-        return swarm.chronicle().sendings().size() / agentSeconds;
+        return swarm.history().sendings().size() / agentSeconds;
     }
 
     @Test
@@ -264,7 +264,7 @@ class DisseminationTest {
         Swarm swarm = Swarm.of(5, Settings.lan(), 19);
         swarm.put(0, "key", "value");
         swarm.run(SECOND);
-        assertTrue(swarm.chronicle().count(Event.RoundBegan.class, round -> round.contacts() == 4 && round.news() == 1)
+        assertTrue(swarm.history().count(Event.RoundStarted.class, round -> round.contacts() == 4 && round.rumours() == 1)
                 > 0);
     }
 }

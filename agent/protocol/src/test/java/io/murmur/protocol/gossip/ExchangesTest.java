@@ -45,15 +45,15 @@ class ExchangesTest {
             assertEquals(2 * FANOUT, round().size());
         }
         List<Opened> opened = round();
-        opened.forEach(each -> rig.hear(each.peer, new Message.Same(each.exchange)));
+        opened.forEach(each -> rig.receive(each.peer, new Message.Same(each.exchange)));
         assertEquals(FANOUT, round().size(), "all have responded");
     }
 
     @Test
     void ignoresAResponseWithTheWrongPeerOrExchangeNumber() {
         for (Opened each : round()) {
-            rig.hear(each.peer == 1 ? 2 : 1, new Message.Same(each.exchange + FANOUT));
-            rig.hear(each.peer % (SIZE - 1) + 1, new Message.Same(each.exchange));
+            rig.receive(each.peer == 1 ? 2 : 1, new Message.Same(each.exchange + FANOUT));
+            rig.receive(each.peer % (SIZE - 1) + 1, new Message.Same(each.exchange));
         }
         assertEquals(2 * FANOUT, round().size());
     }

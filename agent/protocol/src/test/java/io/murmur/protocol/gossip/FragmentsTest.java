@@ -26,7 +26,7 @@ class FragmentsTest {
 
     /** Returns the offsets that the agent has requested. */
     private List<Integer> requested() {
-        return rig.said().stream()
+        return rig.sent().stream()
                 .filter(Message.Want.class::isInstance)
                 .map(message -> ((Message.Want) message).offset())
                 .toList();
@@ -34,36 +34,36 @@ class FragmentsTest {
 
     private void receiveAll(Entry entry) {
         for (int number = 0; number * Reassembly.PART_BYTES < entry.encodedLength(); number++) {
-            rig.hear(1, fragment(entry, number));
+            rig.receive(1, fragment(entry, number));
         }
     }
 
     @Test
     void aRequestForOffsetZeroGetsOneFragment() {
         receiveAll(old);
-        rig.said();
-        rig.hear(3, new Message.Want(old.key().prefix(), 0));
-        assertEquals(List.of(fragment(old, 0)), rig.said());
+        rig.sent();
+        rig.receive(3, new Message.Want(old.key().prefix(), 0));
+        assertEquals(List.of(fragment(old, 0)), rig.sent());
     }
 
     /** The first fragment may have been requested from several peers. */
     @Test
     void requestsTheRemainingFragmentsFromOnePeerOnly() {
-        rig.hear(1, fragment(old, 0));
-        rig.hear(3, fragment(old, 0));
+        rig.receive(1, fragment(old, 0));
+        rig.receive(3, fragment(old, 0));
         assertEquals(List.of(Reassembly.PART_BYTES), requested());
         receiveAll(old);
-        rig.said();
-        rig.hear(4, fragment(old, 0));
+        rig.sent();
+        rig.receive(4, fragment(old, 0));
         assertEquals(List.of(), requested());
     }
 
     /** Peers no longer send the rest of the older version. */
     @Test
     void aNewerVersionRestartsReassembly() {
-        rig.hear(1, fragment(old, 0));
-        rig.said();
-        rig.hear(1, fragment(rewritten, 1));
+        rig.receive(1, fragment(old, 0));
+        rig.sent();
+        rig.receive(1, fragment(rewritten, 1));
         assertEquals(List.of(0), requested());
         receiveAll(rewritten);
         assertEquals(rewritten, rig.agent().state().get(rewritten.key()));

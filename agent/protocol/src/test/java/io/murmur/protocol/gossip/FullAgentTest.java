@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Event.Ignorance;
+import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
@@ -46,10 +46,10 @@ class FullAgentTest {
     void peersDoNotKeepResendingEntriesToAFullAgent() {
         assertTrue(swarm.agent(FULL).state().bytes() > BYTES_MAX - 1_000);
         assertEquals(WRITTEN, swarm.agent(1).state().size());
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.run(60 * SECOND);
-        long rejected = swarm.chronicle().count(Event.EntryIgnored.class, event -> event.reason() == Ignorance.FULL);
-        long bytes = swarm.chronicle().sendings().stream()
+        long rejected = swarm.history().count(Event.EntryIgnored.class, event -> event.reason() == IgnoreReason.FULL);
+        long bytes = swarm.history().sendings().stream()
                 .mapToLong(sending -> sending.sent().bytes().length())
                 .sum();
         assertTrue(rejected < 2 * WRITTEN, rejected + " entries rejected in a minute");

@@ -68,7 +68,7 @@ class GroupTombstonesTest {
         }
         swarm.run(400 * SECOND);
         assertNull(stored(swarm, 0, Scope.SWARM, "key1"));
-        swarm.chronicle().clear();
+        swarm.history().clear();
         link(swarm, 20);
         assertTrue(agree(swarm));
         for (int agent = 0; agent < 2 * SIZE; agent++) {
@@ -79,7 +79,7 @@ class GroupTombstonesTest {
         }
         assertEquals(
                 0,
-                swarm.chronicle().observations().stream()
+                swarm.history().observations().stream()
                         .filter(seen -> seen.agent() < SIZE && seen.event() instanceof Event.EntryApplied)
                         .count());
     }
@@ -92,9 +92,9 @@ class GroupTombstonesTest {
         swarm.run(400 * SECOND);
         long raised = swarm.agent(1).state().watermark();
         assertTrue(raised > Version.NEVER);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         link(swarm, 10);
-        assertEquals(0, swarm.chronicle().count(Event.RepairBegan.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.RepairStarted.class, _ -> true));
         assertTrue(IntStream.range(SIZE, 2 * SIZE)
                 .allMatch(agent -> swarm.agent(agent).state().watermark() == Version.NEVER));
         swarm.put(SIZE, "key1", "again");

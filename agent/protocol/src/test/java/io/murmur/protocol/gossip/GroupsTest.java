@@ -52,7 +52,7 @@ class GroupsTest {
     /** Checks every key in every datagram that went from one group to another. */
     private static void assertNoGroupKeyLeaked(Swarm swarm) {
         int crossGroup = 0;
-        for (History.Transmission sending : swarm.chronicle().sendings()) {
+        for (History.Transmission sending : swarm.history().sendings()) {
             int to = (int) (sending.sent().to().low() - Swarm.address(0).low());
             if (swarm.group(to) != swarm.group(sending.from())) {
                 Datagram datagram = sending.datagram();
@@ -151,11 +151,11 @@ class GroupsTest {
         swarm.run(SECOND);
         swarm.put(0, "new", "value");
         swarm.put(0, "own", new byte[9], Scope.GROUP);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.link(1, 0);
         swarm.run(SECOND);
         assertEquals(swarmRoot(swarm, 0), swarmRoot(swarm, 1));
-        assertEquals(0, swarm.chronicle().count(Event.RepairBegan.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.RepairStarted.class, _ -> true));
         assertEquals(0, swarm.agent(1).state().size(Scope.GROUP));
     }
 
@@ -165,12 +165,12 @@ class GroupsTest {
         swarm.put(0, "key", new byte[9], Scope.GROUP);
         swarm.link(0, 1);
         swarm.run(SECOND);
-        Event.ExchangeEnded ended =
-                swarm.chronicle().events(Event.ExchangeEnded.class).findFirst().orElseThrow();
+        Event.ExchangeCompleted ended =
+                swarm.history().events(Event.ExchangeCompleted.class).findFirst().orElseThrow();
         assertEquals(Event.Agreement.SAME, ended.agreement());
         assertEquals(Swarm.member(1).id(), ended.peer());
         assertTrue(ended.durationNanos() > 0 && ended.durationNanos() < 2 * MILLI);
-        assertEquals(2, swarm.chronicle().sendings().size());
+        assertEquals(2, swarm.history().sendings().size());
     }
 
     /**
@@ -188,8 +188,8 @@ class GroupsTest {
         assertTrue(swarm.until(() -> shared(swarm), 20 * SECOND));
         assertEquals(30, swarm.agent(0).state().size(Scope.SWARM));
         assertEachGroupHasItsOwn(swarm);
-        assertTrue(swarm.chronicle()
-                        .count(Event.EntryIgnored.class, event -> event.reason() == Event.Ignorance.OUT_OF_SCOPE)
+        assertTrue(swarm.history()
+                        .count(Event.EntryIgnored.class, event -> event.reason() == Event.IgnoreReason.OUT_OF_SCOPE)
                 > 0);
     }
 
@@ -204,7 +204,7 @@ class GroupsTest {
             swarm.link(3, 0);
             swarm.run(20 * MILLI);
         }
-        Hash position = Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
+        Hash position = Scope.SWARM.position(Swarm.bytes("key"), swarm.tools().hasher());
         assertNotNull(swarm.agent(3).state().get(position));
         var estimate = swarm.agent(0).convergence(position);
         assertNotNull(estimate);
@@ -218,7 +218,7 @@ class GroupsTest {
         swarm.run(60 * SECOND);
         swarm.put(0, "key", "value");
         swarm.link(0, 7);
-        Hash position = Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
+        Hash position = Scope.SWARM.position(Swarm.bytes("key"), swarm.tools().hasher());
         BooleanSupplier all = () ->
                 IntStream.range(1, 41).allMatch(i -> swarm.agent(i).state().get(position) != null);
         assertTrue(swarm.until(all, SECOND / 2));

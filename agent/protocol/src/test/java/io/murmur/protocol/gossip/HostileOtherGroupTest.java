@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Event.Ignorance;
+import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -47,8 +47,8 @@ class HostileOtherGroupTest {
 
     @BeforeEach
     void holdsKeysOfItsGroup() {
-        rig.hear(1, new Message.Push(3, own), new Message.Push(3, entry("shared", Scope.SWARM, 5_000)));
-        rig.run(60_000 * MILLI).said();
+        rig.receive(1, new Message.Push(3, own), new Message.Push(3, entry("shared", Scope.SWARM, 5_000)));
+        rig.run(60_000 * MILLI).sent();
         rig.events(Event.class);
     }
 
@@ -58,13 +58,13 @@ class HostileOtherGroupTest {
         State before = rig.agent().state();
         Entry fresh = entry("other", Scope.GROUP, 1_000);
         Entry newer = entry("own", Scope.GROUP, 1_000);
-        rig.hear(OUTSIDER, fromOutsider(reach, new Message.Push(1, fresh), new Message.Push(1, newer)));
+        rig.receive(OUTSIDER, fromOutsider(reach, new Message.Push(1, fresh), new Message.Push(1, newer)));
         byte[] bytes = new byte[newer.encodedLength()];
         newer.encode(bytes, 0);
         for (long key : new long[] {
             newer.key().prefix(), newer.key().withFirstBit(false).prefix()
         }) {
-            rig.hear(
+            rig.receive(
                     OUTSIDER,
                     fromOutsider(reach, new Message.Fragment(key, newer.version(), bytes.length, 0, Bytes.of(bytes))));
         }
@@ -72,16 +72,16 @@ class HostileOtherGroupTest {
         long outsider = Swarm.member(OUTSIDER).id();
         assertEquals(
                 List.of(
-                        new Event.EntryIgnored(fresh, outsider, Ignorance.OUT_OF_SCOPE),
-                        new Event.EntryIgnored(newer, outsider, Ignorance.OUT_OF_SCOPE),
-                        new Event.EntryIgnored(newer, outsider, Ignorance.OUT_OF_SCOPE)),
+                        new Event.EntryIgnored(fresh, outsider, IgnoreReason.OUT_OF_SCOPE),
+                        new Event.EntryIgnored(newer, outsider, IgnoreReason.OUT_OF_SCOPE),
+                        new Event.EntryIgnored(newer, outsider, IgnoreReason.OUT_OF_SCOPE)),
                 rig.events(Event.EntryIgnored.class));
     }
 
     @Test
     void acceptsSwarmEntriesFromAnotherGroup() {
         Entry shared = entry("more", Scope.SWARM, 1_000);
-        rig.hear(OUTSIDER, fromOutsider(Scope.GROUP, new Message.Push(1, shared)));
+        rig.receive(OUTSIDER, fromOutsider(Scope.GROUP, new Message.Push(1, shared)));
         assertEquals(shared, rig.agent().state().get(shared.key()));
     }
 
@@ -107,10 +107,10 @@ class HostileOtherGroupTest {
         }
         for (Message request : requests) {
             for (Hash claimed : List.of(Hash.ZERO, root, rig.agent().state().root(Scope.SWARM, rig.hasher()))) {
-                rig.hear(OUTSIDER, fromOutsider(reach, request).withRoot(claimed));
+                rig.receive(OUTSIDER, fromOutsider(reach, request).withRoot(claimed));
             }
         }
-        List<Message> sent = rig.saidTo(Swarm.address(OUTSIDER));
+        List<Message> sent = rig.sentTo(Swarm.address(OUTSIDER));
         assertTrue(sent.size() > 3);
         sent.forEach(this::assertRevealsNoGroupKey);
     }
@@ -140,20 +140,20 @@ class HostileOtherGroupTest {
     /** An agent of another group gets the swarm root, flagged as such. The group's root would mean nothing to it. */
     @Test
     void respondsToAnotherGroupWithTheSwarmRoot() {
-        rig.hear(OUTSIDER, fromOutsider(Scope.SWARM, new Message.Digest(5)));
+        rig.receive(OUTSIDER, fromOutsider(Scope.SWARM, new Message.Digest(5)));
         Datagram response = Datagram.decoded(rig.host().takeSent().getLast().bytes());
         assertEquals(List.of(new Message.Differs(5)), response.messages());
         assertEquals(Scope.SWARM, response.reach());
         assertEquals(rig.agent().state().root(Scope.SWARM, rig.hasher()), response.root());
-        rig.hear(OUTSIDER, fromOutsider(Scope.SWARM, new Message.Digest(6)).withRoot(response.root()));
-        assertEquals(List.of(new Message.Same(6)), rig.said());
+        rig.receive(OUTSIDER, fromOutsider(Scope.SWARM, new Message.Digest(6)).withRoot(response.root()));
+        assertEquals(List.of(new Message.Same(6)), rig.sent());
     }
 
     @Test
     void anUnsolicitedResponseStartsNoRepair() {
-        rig.hear(OUTSIDER, fromOutsider(Scope.SWARM, new Message.Differs(5)));
-        assertEquals(List.of(), rig.said());
-        assertEquals(List.of(), rig.events(Event.ExchangeEnded.class));
+        rig.receive(OUTSIDER, fromOutsider(Scope.SWARM, new Message.Differs(5)));
+        assertEquals(List.of(), rig.sent());
+        assertEquals(List.of(), rig.events(Event.ExchangeCompleted.class));
     }
 
     /** A watermark covers one group. Another group's is not followed unless the agent could raise its own. */
@@ -161,13 +161,13 @@ class HostileOtherGroupTest {
     void aNewMemberDiscardsNothingForAnotherGroupsWatermark() {
         long watermark = Version.of(rig.nowNanos() / MILLI - 3_700_000, 0);
         Entry old = entry("old", Scope.SWARM, 3_800_000);
-        rig.hear(1, new Message.Push(3, old));
+        rig.receive(1, new Message.Push(3, old));
         State before = rig.agent().state();
-        rig.hear(
+        rig.receive(
                 OUTSIDER,
                 fromOutsider(Scope.SWARM, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])))
                         .withWatermark(watermark));
-        rig.hear(
+        rig.receive(
                 OUTSIDER,
                 fromOutsider(Scope.SWARM, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])))
                         .withRoot(before.root(Scope.SWARM, rig.hasher()))

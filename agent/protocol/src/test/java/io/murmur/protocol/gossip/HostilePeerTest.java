@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Event.Ignorance;
+import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Sums;
@@ -33,10 +33,10 @@ import org.junit.jupiter.api.Test;
 class HostilePeerTest {
     private final Rig rig = new Rig(20, Settings.lan());
 
-    private void assertIgnored(Ignorance reason, Entry entry) {
+    private void assertIgnored(IgnoreReason reason, Entry entry) {
         rig.events(Event.class);
         int before = rig.agent().state().size();
-        rig.hear(1, new Message.Push(0, entry));
+        rig.receive(1, new Message.Push(0, entry));
         List<Event.EntryIgnored> ignored = rig.events(Event.EntryIgnored.class);
         assertEquals(List.of(new Event.EntryIgnored(entry, Swarm.member(1).id(), reason)), ignored);
         assertEquals(before, rig.agent().state().size());
@@ -45,7 +45,7 @@ class HostilePeerTest {
     @Test
     void acceptsAValidEntryFromAnyPeer() {
         Entry entry = rig.entry(2, "key", "value", 0);
-        rig.hear(1, new Message.Push(3, entry));
+        rig.receive(1, new Message.Push(3, entry));
         assertEquals(entry, rig.agent().state().get(entry.key()));
         Event.EntryApplied applied = rig.events(Event.EntryApplied.class).getFirst();
         assertEquals(3, applied.hops());
@@ -55,7 +55,7 @@ class HostilePeerTest {
     @Test
     void anEntryThatOneDatagramBringsTwiceIsAppliedOnce() {
         Entry entry = rig.entry(2, "key", "value", 0);
-        rig.hear(1, new Message.Push(0, entry), new Message.Push(0, entry));
+        rig.receive(1, new Message.Push(0, entry), new Message.Push(0, entry));
         List<Event> events = rig.events(Event.class);
         assertEquals(
                 1, events.stream().filter(Event.EntryApplied.class::isInstance).count());
@@ -69,7 +69,7 @@ class HostilePeerTest {
         Entry young = rig.entry(2, "key", "young", 5);
         for (List<Entry> order : List.of(List.of(old, young), List.of(young, old))) {
             Rig fresh = new Rig(20, Settings.lan());
-            fresh.hear(1, new Message.Push(0, order.get(0)), new Message.Push(0, order.get(1)));
+            fresh.receive(1, new Message.Push(0, order.get(0)), new Message.Push(0, order.get(1)));
             assertEquals(young, fresh.agent().state().get(young.key()));
             List<Event.EntryApplied> applied = fresh.events(Event.EntryApplied.class);
             assertEquals(young, applied.getLast().entry());
@@ -78,25 +78,25 @@ class HostilePeerTest {
 
     @Test
     void versionsFromTheFutureAreIgnored() {
-        assertIgnored(Ignorance.AHEAD_OF_TIME, rig.entry(2, "key", "value", -10_001));
+        assertIgnored(IgnoreReason.AHEAD_OF_TIME, rig.entry(2, "key", "value", -10_001));
         long before = rig.agent().lastVersion();
         Entry extreme = Seals.sealed(
                 Entry.put(new Origin(Long.MAX_VALUE, 5, Scope.SWARM), Swarm.bytes("key"), new byte[0], rig.hasher()));
-        assertIgnored(Ignorance.AHEAD_OF_TIME, extreme);
+        assertIgnored(IgnoreReason.AHEAD_OF_TIME, extreme);
         assertEquals(before, rig.agent().lastVersion(), "its own clock did not move");
         Entry withinDrift = rig.entry(2, "key", "value", -9_000);
-        rig.hear(1, new Message.Push(0, withinDrift));
+        rig.receive(1, new Message.Push(0, withinDrift));
         assertNotNull(rig.agent().state().get(withinDrift.key()));
     }
 
     @Test
     void forgedSealsAreIgnored() {
         Entry genuine = rig.entry(2, "key", "value", 0);
-        assertIgnored(Ignorance.FORGED, genuine.sealed(new byte[0]));
+        assertIgnored(IgnoreReason.FORGED, genuine.sealed(new byte[0]));
         assertIgnored(
-                Ignorance.FORGED, genuine.sealed(rig.entry(3, "key", "value", 0).seal()));
-        rig.hear(1, new Message.Push(0, genuine));
-        assertIgnored(Ignorance.DUPLICATE, genuine.sealed(new byte[5]));
+                IgnoreReason.FORGED, genuine.sealed(rig.entry(3, "key", "value", 0).seal()));
+        rig.receive(1, new Message.Push(0, genuine));
+        assertIgnored(IgnoreReason.DUPLICATE, genuine.sealed(new byte[5]));
         assertNotNull(rig.agent().state().get(genuine.key()));
     }
 
@@ -104,25 +104,25 @@ class HostilePeerTest {
     void agentScopedEntriesFromPeersAreIgnored() {
         Entry entry =
                 Seals.sealed(Entry.put(rig.origin(2, 0, Scope.AGENT), Swarm.bytes("key"), new byte[3], rig.hasher()));
-        assertIgnored(Ignorance.OUT_OF_SCOPE, entry);
+        assertIgnored(IgnoreReason.OUT_OF_SCOPE, entry);
     }
 
     @Test
     void staleEntriesAreIgnored() {
-        rig.hear(1, new Message.Push(0, rig.entry(2, "key", "new", 0)));
-        assertIgnored(Ignorance.STALE, rig.entry(2, "key", "old", 1_000));
+        rig.receive(1, new Message.Push(0, rig.entry(2, "key", "new", 0)));
+        assertIgnored(IgnoreReason.STALE, rig.entry(2, "key", "old", 1_000));
     }
 
     @Test
     void staysWithinItsSendBudgetUnderARequestFlood() {
         Settings lan = Settings.lan();
-        Allowance allowance = new Allowance(100, 200 * MILLI);
+        SendBudget allowance = new SendBudget(100, 200 * MILLI);
         Rig tight =
                 new Rig(20, new Settings(lan.gossip(), lan.membership(), lan.limits(), allowance, lan.leaveNanos()));
         for (int i = 0; i < 500; i++) {
-            tight.hear(1, new Message.Push(0, tight.entry(2, "key" + i, "v".repeat(300), 1_000)));
+            tight.receive(1, new Message.Push(0, tight.entry(2, "key" + i, "v".repeat(300), 1_000)));
         }
-        tight.run(60_000 * MILLI).said();
+        tight.run(60_000 * MILLI).sent();
         List<Integer> sentPerInterval = new ArrayList<>();
         for (int interval = 0; interval < 20; interval++) {
             for (int i = 0; i < 40; i++) {
@@ -137,27 +137,27 @@ class HostilePeerTest {
     }
 
     private static void attack(Rig rig, int i) {
-        rig.hear(1, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])));
-        rig.hear(2, new Message.Nodes(0, 0, Children.of(new long[Children.COUNT])));
-        rig.hear(3, new Message.Rosters(false, Sums.of(new long[] {i})));
-        rig.hear(4, new Message.Join(Swarm.member(4)), new Message.Digest(i));
-        rig.hear(5, new Message.PingRequest(i, i, Swarm.address(i)));
+        rig.receive(1, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])));
+        rig.receive(2, new Message.Nodes(0, 0, Children.of(new long[Children.COUNT])));
+        rig.receive(3, new Message.Rosters(false, Sums.of(new long[] {i})));
+        rig.receive(4, new Message.Join(Swarm.member(4)), new Message.Digest(i));
+        rig.receive(5, new Message.PingRequest(i, i, Swarm.address(i)));
     }
 
     /** Every path that a datagram can specify gets a well-formed response. The host checks the encoding. */
     @Test
     void repairRequestsAtAnyDepthGetWellFormedResponses() {
         Entry entry = rig.entry(2, "key", "value", 1_000);
-        rig.hear(1, new Message.Push(0, entry));
+        rig.receive(1, new Message.Push(0, entry));
         long path = entry.key().prefix();
         for (int depth = 0; depth <= 56; depth += 4) {
             long[] wrong = new long[Children.COUNT];
             Arrays.fill(wrong, 7);
             long prefix = depth == 0 ? 0 : path >>> (64 - depth) << (64 - depth);
-            rig.hear(1, new Message.Nodes(depth, prefix, Children.of(wrong)));
-            rig.hear(1, new Message.Leaves(depth, prefix, LeafSummaries.of(new long[0])));
+            rig.receive(1, new Message.Nodes(depth, prefix, Children.of(wrong)));
+            rig.receive(1, new Message.Leaves(depth, prefix, LeafSummaries.of(new long[0])));
         }
-        assertTrue(rig.said().stream().anyMatch(Message.Leaves.class::isInstance));
+        assertTrue(rig.sent().stream().anyMatch(Message.Leaves.class::isInstance));
     }
 
     @Test
@@ -165,11 +165,11 @@ class HostilePeerTest {
         SeededRandom random = new SeededRandom(5);
         for (int i = 0; i < 5_000; i++) {
             Bytes part = Bytes.of(new byte[1 + random.nextInt(1_000)]);
-            rig.hear(1 + i % 5, new Message.Fragment(random.nextLong(), i, 17_000, 0, part));
-            rig.hear(1, new Message.Fragment(random.nextLong(), i, 60_000_000, 0, part));
-            rig.hear(1, new Message.Offer(random.nextLong(), i, i), new Message.Want(random.nextLong(), 0));
-            rig.hear(1, new Message.Chunk(Hash.of(i, 0, 0, 0), 60_000_000, 0, part));
-            rig.said();
+            rig.receive(1 + i % 5, new Message.Fragment(random.nextLong(), i, 17_000, 0, part));
+            rig.receive(1, new Message.Fragment(random.nextLong(), i, 60_000_000, 0, part));
+            rig.receive(1, new Message.Offer(random.nextLong(), i, i), new Message.Want(random.nextLong(), 0));
+            rig.receive(1, new Message.Chunk(Hash.of(i, 0, 0, 0), 60_000_000, 0, part));
+            rig.sent();
             rig.host().takeEvents();
         }
         long bytes = rig.footprint();
@@ -179,13 +179,13 @@ class HostilePeerTest {
     @Test
     void anImplausiblyRecentWatermarkIsIgnored() {
         Entry entry = rig.entry(2, "key", "value", 1_000);
-        rig.hear(1, new Message.Push(0, entry));
+        rig.receive(1, new Message.Push(0, entry));
         for (long ageMillis : new long[] {-1_000_000, 0, 3_500_000}) {
             long watermark = Version.of(rig.nowNanos() / MILLI - ageMillis, 0);
             Datagram forged = Datagram.from(
                             Swarm.member(1).id(), new Message.Leaves(0, 0, LeafSummaries.of(new long[0])))
                     .withWatermark(watermark);
-            rig.hear(1, forged);
+            rig.receive(1, forged);
             assertNotNull(rig.agent().state().get(entry.key()), "age " + ageMillis);
         }
     }

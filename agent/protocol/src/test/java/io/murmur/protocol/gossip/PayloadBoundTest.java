@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Roster;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that an agent never exceeds its payload budget, and that all entries still arrive. */
 class PayloadBoundTest {
     private static final long INTERVAL_NANOS = 200 * MILLI;
-    private static final long WRITTEN = Version.of(Swarm.BEGINNING_NANOS / MILLI - 10_000, 0);
+    private static final long WRITTEN = Version.of(Swarm.START_NANOS / MILLI - 10_000, 0);
     private static final int DATAGRAMS_MAX = 32;
     private static final int AGENTS = 5;
     private static final int KEYS = 100;
@@ -46,7 +46,7 @@ class PayloadBoundTest {
 
     private static Settings bounded(int payloadsMax) {
         Settings lan = Settings.lan();
-        Allowance allowance = new Allowance(DATAGRAMS_MAX, payloadsMax, 0, INTERVAL_NANOS);
+        SendBudget allowance = new SendBudget(DATAGRAMS_MAX, payloadsMax, 0, INTERVAL_NANOS);
         return new Settings(lan.gossip(), lan.membership(), lan.limits(), allowance, lan.leaveNanos());
     }
 
@@ -107,8 +107,8 @@ class PayloadBoundTest {
             assertTrue(swarm.until(swarm::agrees, 300 * SECOND), "seed " + seed);
             assertEquals(AGENTS * (KEYS + WRITES) + 2, swarm.agent(0).state().size(), "seed " + seed);
             assertTrue(fetched(swarm, hash(swarm, content)), "seed " + seed);
-            assertTrue(most(swarm.chronicle()) <= payloadsMax, "seed " + seed + ": " + most(swarm.chronicle()));
-            assertTrue(swarm.chronicle().events(Event.Throttled.class).findAny().isPresent(), "seed " + seed);
+            assertTrue(most(swarm.history()) <= payloadsMax, "seed " + seed + ": " + most(swarm.history()));
+            assertTrue(swarm.history().events(Event.Throttled.class).findAny().isPresent(), "seed " + seed);
         }
     }
 
@@ -151,7 +151,7 @@ class PayloadBoundTest {
         Rig rig = new Rig(20, bounded(payloadsMax));
         Entry longest = rig.entry(2, "longest", "v".repeat(9_000), 1_000);
         for (int i = 0; i < 20; i++) {
-            rig.hear(1, new Message.Push(0, rig.entry(2, "key" + i, "v".repeat(300), 1_000)));
+            rig.receive(1, new Message.Push(0, rig.entry(2, "key" + i, "v".repeat(300), 1_000)));
         }
         fragments(rig, longest);
         Bytes content = Bytes.of(new byte[9_000]);
@@ -160,10 +160,10 @@ class PayloadBoundTest {
         rig.run(60 * SECOND).host().takeSent();
         for (int interval = 0; interval < 20; interval++) {
             for (int i = 0; i < 2; i++) {
-                rig.hear(3, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])), new Message.Digest(i));
-                rig.hear(4, new Message.Want(longest.key().prefix(), 0), new Message.Fetch(hash, 0));
-                rig.hear(5, new Message.Nodes(0, 0, Children.of(new long[Children.COUNT])));
-                rig.hear(6, new Message.Ping(i, Swarm.member(0).id()));
+                rig.receive(3, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])), new Message.Digest(i));
+                rig.receive(4, new Message.Want(longest.key().prefix(), 0), new Message.Fetch(hash, 0));
+                rig.receive(5, new Message.Nodes(0, 0, Children.of(new long[Children.COUNT])));
+                rig.receive(6, new Message.Ping(i, Swarm.member(0).id()));
             }
             List<Message> messages = new ArrayList<>();
             int payloads = 0;
@@ -185,7 +185,7 @@ class PayloadBoundTest {
         entry.encode(bytes, 0);
         for (int at = 0; at < bytes.length; at += Reassembly.PART_BYTES) {
             Bytes part = Bytes.copyOf(bytes, at, Math.min(Reassembly.PART_BYTES, bytes.length - at));
-            rig.hear(1, new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, at, part));
+            rig.receive(1, new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, at, part));
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.roster.Address;
@@ -39,7 +39,7 @@ class PeerSelectorTest {
                 new RecordingHost(),
                 tools,
                 new SeededRandom(5),
-                new Allowance(1, 1),
+                new SendBudget(1, 1),
                 Roster.of(all),
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 0));

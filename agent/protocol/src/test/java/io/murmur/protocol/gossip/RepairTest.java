@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that two different states always converge to their join. */
 class RepairTest {
-    private static final long WRITTEN = Version.of(Swarm.BEGINNING_NANOS / MILLI - 10_000, 0);
+    private static final long WRITTEN = Version.of(Swarm.START_NANOS / MILLI - 10_000, 0);
 
     /** Returns two agents with different states. */
     private static Swarm pair(List<Entry> first, List<Entry> second, long seed) {
@@ -71,7 +71,7 @@ class RepairTest {
         swarm.network().loss(loss);
         assertTrue(swarm.until(swarm::agrees, 10 * SECOND));
         assertEquals(expected, swarm.agent(0).state());
-        assertTrue(swarm.chronicle().events(Event.RepairBegan.class).findAny().isPresent());
+        assertTrue(swarm.history().events(Event.RepairStarted.class).findAny().isPresent());
     }
 
     @Test
@@ -84,7 +84,7 @@ class RepairTest {
         more.set(17, entry(maker, 17, 2, 20));
         Swarm swarm = pair(common, more, 32);
         assertTrue(swarm.until(swarm::agrees, 10 * SECOND));
-        int datagrams = swarm.chronicle().sendings().size();
+        int datagrams = swarm.history().sendings().size();
         assertTrue(datagrams <= 24, datagrams + " datagrams for one entry");
     }
 
@@ -155,7 +155,7 @@ class RepairTest {
             swarm.put(i % 20, "key" + i % 250, "value" + i);
             swarm.run(10 * MILLI);
         }
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(swarm::agrees, 20 * SECOND));
         assertEquals(250, swarm.agent(0).state().size());
     }

@@ -46,7 +46,7 @@ class ReplicaCounterTest {
         assertTrue(isCounted(entry, 3, SECOND));
         swarm.run(SECOND);
         assertEquals(3, holders(entry, 5));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(isCounted(entry, 5, 20 * SECOND));
     }
 
@@ -66,7 +66,7 @@ class ReplicaCounterTest {
 
     private int holders(Entry entry, int wanted) {
         int[] known = new int[1];
-        swarm.act(WRITER, agent -> known[0] = agent.holders(swarm.nowNanos(), entry, wanted));
+        swarm.act(WRITER, agent -> known[0] = agent.replicas(swarm.nowNanos(), entry, wanted));
         int holding = (int) swarm.running().stream()
                 .filter(agent -> holds(agent.state().get(entry.key()), entry))
                 .count();

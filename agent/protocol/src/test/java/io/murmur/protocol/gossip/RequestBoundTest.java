@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
@@ -22,19 +22,19 @@ class RequestBoundTest {
 
     private static Settings settings() {
         Settings lan = Settings.lan();
-        Allowance allowance = new Allowance(DATAGRAMS_MAX, 200 * MILLI);
+        SendBudget allowance = new SendBudget(DATAGRAMS_MAX, 200 * MILLI);
         return new Settings(lan.gossip(), lan.membership(), lan.limits(), allowance, lan.leaveNanos());
     }
 
     private boolean requests(int peer) {
-        rig.said();
-        rig.hear(peer, offer);
-        return rig.saidTo(Swarm.address(peer)).stream().anyMatch(Message.Want.class::isInstance);
+        rig.sent();
+        rig.receive(peer, offer);
+        return rig.sentTo(Swarm.address(peer)).stream().anyMatch(Message.Want.class::isInstance);
     }
 
     private void useUpTheInterval() {
         for (int i = 0; i < DATAGRAMS_MAX; i++) {
-            rig.hear(6, new Message.Ping(i, Swarm.member(0).id()));
+            rig.receive(6, new Message.Ping(i, Swarm.member(0).id()));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.HybridClock;
@@ -30,12 +30,12 @@ class RoundTimerTest {
             host,
             Tools.plain(entry -> true),
             new SeededRandom(3),
-            new Allowance(1, 1),
+            new SendBudget(1, 1),
             Roster.of(IntStream.range(0, 10).mapToObj(Swarm::member).toList()),
             State.empty(Limits.DEFAULT),
             new HybridClock(0, 10_000));
     private final RoundTimer timer = new RoundTimer(local, SETTINGS);
-    private long nowNanos = Swarm.BEGINNING_NANOS;
+    private long nowNanos = Swarm.START_NANOS;
 
     @BeforeEach
     void backOff() {

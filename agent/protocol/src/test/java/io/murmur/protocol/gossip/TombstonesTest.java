@@ -52,7 +52,7 @@ class TombstonesTest {
                 () -> swarm.running().stream().allMatch(agent -> agent.state().tombstones() == 0), 120 * SECOND));
         assertTrue(swarm.until(swarm::agrees, 20 * SECOND));
         assertEquals(30, swarm.agent(0).state().size());
-        assertTrue(swarm.chronicle()
+        assertTrue(swarm.history()
                 .events(Event.TombstonesCollected.class)
                 .findAny()
                 .isPresent());
@@ -84,7 +84,7 @@ class TombstonesTest {
         swarm.crash(0);
         swarm.run(600 * SECOND);
         assertEquals(1, swarm.agent(newcomer).state().tombstones());
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.agrees() && holds(swarm, 1, "far") && holds(swarm, 3, "near"), 60 * SECOND));
         assertTrue(!holds(swarm, 3, "key1"));
     }
@@ -98,7 +98,7 @@ class TombstonesTest {
         swarm.network().only((from, to) -> from < 3 == to < 3);
         int newcomer = swarm.join(0);
         swarm.run(300 * SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(swarm::agrees, 30 * SECOND));
         swarm.run(60 * SECOND);
         assertEquals(1, swarm.agent(newcomer).state().tombstones());

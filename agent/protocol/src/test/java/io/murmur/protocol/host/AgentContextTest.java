@@ -35,10 +35,10 @@ class AgentContextTest {
     private final Toolkit tools = Tools.plain(entry -> true);
 
     private AgentContext local(int datagramsMax, Member... others) {
-        return local(new Allowance(datagramsMax, 1_000), others);
+        return local(new SendBudget(datagramsMax, 1_000), others);
     }
 
-    private AgentContext local(Allowance budget, Member... others) {
+    private AgentContext local(SendBudget budget, Member... others) {
         List<Member> all = new ArrayList<>(List.of(others));
         all.add(member(1, Status.ALIVE));
         State state = State.empty(Limits.DEFAULT);
@@ -76,7 +76,7 @@ class AgentContextTest {
     /** Part of the budget is reserved for urgent messages, which may also use the rest. */
     @Test
     void urgentMessagesHaveAReservedBudget() {
-        AgentContext local = local(new Allowance(5, 5, 2, 1_000));
+        AgentContext local = local(new SendBudget(5, 5, 2, 1_000));
         local.now(5_000);
         for (int i = 0; i < 4; i++) {
             assertEquals(i < 3, local.send(PEER, new Message.Same(i)));
@@ -94,13 +94,13 @@ class AgentContextTest {
     /** Datagrams without entries are still sent, and the reply reports that it was throttled. */
     @Test
     void sendsNoMoreEntriesThanItsPayloadBudgetInAnInterval() {
-        AgentContext local = local(new Allowance(10, 2, 0, 1_000));
+        AgentContext local = local(new SendBudget(10, 2, 0, 1_000));
         for (int interval = 5; interval < 8; interval++) {
             local.now(interval * 1_000L);
-            Reply reply = new Reply().begin(local, PEER, Scope.GROUP);
+            Reply reply = new Reply().reset(local, PEER, Scope.GROUP);
             for (int i = 0; i < 4; i++) {
                 assertEquals(i < 2, reply.push(0, entry(900)), "one to a datagram");
-                reply.say(new Message.Same(i));
+                reply.add(new Message.Same(i));
             }
             reply.flush();
             assertFalse(local.send(PEER, new Message.Push(0, entry(1))));
@@ -125,10 +125,10 @@ class AgentContextTest {
         for (int interval = 1; interval < 500; interval++) {
             int all = 2 + random.nextInt(12);
             int kept = random.nextInt(all);
-            Allowance budget = new Allowance(all, 1 + random.nextInt(all), kept, 1_000);
+            SendBudget budget = new SendBudget(all, 1 + random.nextInt(all), kept, 1_000);
             AgentContext local = local(budget);
             int waiting = 1 + random.nextInt(Math.min(budget.payloadsMax(), all - kept));
-            local.limiter().keepForEntries(waiting);
+            local.limiter().reserveForEntries(waiting);
             local.now(interval * 1_000L);
             for (int i = 0; i < waiting; i++) {
                 for (int others = random.nextInt(2 * all); others > 0; others--) {
@@ -146,10 +146,10 @@ class AgentContextTest {
 
     @Test
     void honoursTheReservesForEntriesResponsesAndUrgentMessages() {
-        AgentContext local = local(new Allowance(12, 4, 2, 1_000));
+        AgentContext local = local(new SendBudget(12, 4, 2, 1_000));
         local.now(5_000);
         assertTrue(local.send(PEER, new Message.Same(0)));
-        local.limiter().keepForEntries(4);
+        local.limiter().reserveForEntries(4);
         assertEquals(9, others(local), "from the next interval on");
         local.now(6_000);
         assertEquals(3, others(local), "10, less 4 for queued entries and 3 for responses");
@@ -160,7 +160,7 @@ class AgentContextTest {
             assertEquals(i < 4, local.send(PEER, new Message.Push(0, entry(1))));
         }
         assertEquals(3, others(local), "the response reserve");
-        local.limiter().keepForEntries(0);
+        local.limiter().reserveForEntries(0);
         local.now(7_000);
         assertEquals(10, others(local), "nothing is queued");
     }
@@ -197,10 +197,10 @@ class AgentContextTest {
 
     @Test
     void rejectsAnInvalidSendBudget() {
-        assertThrows(IllegalArgumentException.class, () -> new Allowance(0, 1));
-        assertThrows(IllegalArgumentException.class, () -> new Allowance(1, 0));
-        assertThrows(IllegalArgumentException.class, () -> new Allowance(2, 0, 0, 1));
-        assertThrows(IllegalArgumentException.class, () -> new Allowance(2, 3, 0, 1));
+        assertThrows(IllegalArgumentException.class, () -> new SendBudget(0, 1));
+        assertThrows(IllegalArgumentException.class, () -> new SendBudget(1, 0));
+        assertThrows(IllegalArgumentException.class, () -> new SendBudget(2, 0, 0, 1));
+        assertThrows(IllegalArgumentException.class, () -> new SendBudget(2, 3, 0, 1));
     }
 
     @Test
@@ -242,12 +242,12 @@ class AgentContextTest {
 
     @Test
     void aReplyPacksMessagesIntoAsFewDatagramsAsPossible() {
-        Reply reply = new Reply().begin(local(100), PEER, Scope.GROUP);
+        Reply reply = new Reply().reset(local(100), PEER, Scope.GROUP);
         List<Message> messages = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             Message message = new Message.Offer(i, i, i);
             messages.add(message);
-            reply.say(message);
+            reply.add(message);
         }
         reply.flush();
         reply.flush();
@@ -262,13 +262,13 @@ class AgentContextTest {
 
     @Test
     void anEmptyReplySendsNothing() {
-        new Reply().begin(local(1), PEER, Scope.GROUP).flush();
+        new Reply().reset(local(1), PEER, Scope.GROUP).flush();
         assertTrue(host.takeSent().isEmpty());
     }
 
     @Test
     void aReplyRejectsAnEntryThatIsLongerThanADatagram() {
-        Reply reply = new Reply().begin(local(100), PEER, Scope.GROUP);
+        Reply reply = new Reply().reset(local(100), PEER, Scope.GROUP);
         assertFalse(reply.push(0, entry(2_000)));
         assertTrue(reply.push(0, entry(1_000)));
         assertTrue(reply.push(0, entry(900)));
@@ -278,9 +278,9 @@ class AgentContextTest {
 
     @Test
     void aReplyReportsAnExhaustedBudget() {
-        Reply reply = new Reply().begin(local(2), PEER, Scope.GROUP);
+        Reply reply = new Reply().reset(local(2), PEER, Scope.GROUP);
         for (int i = 0; i < 500; i++) {
-            reply.say(new Message.Offer(i, i, i));
+            reply.add(new Message.Offer(i, i, i));
         }
         assertTrue(reply.exhausted());
         assertEquals(2, host.takeSent().size());

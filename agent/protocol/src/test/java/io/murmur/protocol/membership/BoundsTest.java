@@ -33,9 +33,9 @@ class BoundsTest {
             Status status = Status.ofCode(random.nextInt(4));
             Member invented = new Member(
                     random.nextLong(), new Address(0, i, 7), random.nextInt(5), status, "x".repeat(random.nextInt(64)));
-            rig.hear(1, new Message.Update(invented, random.nextLong()), new Message.Known(invented));
+            rig.receive(1, new Message.Update(invented, random.nextLong()), new Message.Known(invented));
             if (i % 1_000 == 0) {
-                rig.run(300 * MILLI).said();
+                rig.run(300 * MILLI).sent();
                 rig.host().takeEvents();
             }
         }
@@ -47,9 +47,9 @@ class BoundsTest {
     void flappingMembersUseBoundedMemory() {
         for (int i = 0; i < 6_000; i++) {
             Member member = Swarm.member(1 + i % 4).with(i / 4, Status.ofCode(i / 4 % 4));
-            rig.hear(1, new Message.Update(member, i));
+            rig.receive(1, new Message.Update(member, i));
             if (i % 1_000 == 0) {
-                rig.run(300 * MILLI).said();
+                rig.run(300 * MILLI).sent();
                 rig.host().takeEvents();
             }
         }
@@ -59,9 +59,9 @@ class BoundsTest {
     @Test
     void pingRequestsUseBoundedMemory() {
         for (int i = 0; i < 6_000; i++) {
-            rig.hear(1, new Message.PingRequest(i, i, Swarm.address(i % 200)), new Message.Ack(i), new Message.Nack(i));
+            rig.receive(1, new Message.PingRequest(i, i, Swarm.address(i % 200)), new Message.Ack(i), new Message.Nack(i));
             if (i % 1_000 == 0) {
-                rig.run(100 * MILLI).said();
+                rig.run(100 * MILLI).sent();
                 rig.host().takeEvents();
             }
         }
@@ -72,7 +72,7 @@ class BoundsTest {
     @Test
     void repeatedSuspicionsScheduleFewTimers() {
         for (int i = 0; i < 5_000; i++) {
-            rig.hear(1, new Message.Update(Swarm.member(2).with(i, Status.SUSPECT), i));
+            rig.receive(1, new Message.Update(Swarm.member(2).with(i, Status.SUSPECT), i));
         }
         assertTrue(rig.timers() <= 200, rig.timers() + " timers");
         rig.run(30 * SECOND);

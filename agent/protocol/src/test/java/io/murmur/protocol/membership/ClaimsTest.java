@@ -38,25 +38,25 @@ class ClaimsTest {
 
     @Test
     void theHigherIncarnationWinsAndThenTheMoreSevereStatus() {
-        rig.hear(1, claim(2, 3, Status.ALIVE));
+        rig.receive(1, claim(2, 3, Status.ALIVE));
         assertEquals(3, member(2).incarnation());
-        rig.hear(1, claim(2, 2, Status.DEAD));
+        rig.receive(1, claim(2, 2, Status.DEAD));
         assertEquals(Status.ALIVE, member(2).status());
-        rig.hear(1, claim(2, 3, Status.DEAD));
+        rig.receive(1, claim(2, 3, Status.DEAD));
         assertEquals(Status.DEAD, member(2).status());
-        rig.hear(1, claim(2, 3, Status.ALIVE));
+        rig.receive(1, claim(2, 3, Status.ALIVE));
         assertEquals(Status.DEAD, member(2).status());
-        rig.hear(1, claim(2, 4, Status.ALIVE));
+        rig.receive(1, claim(2, 4, Status.ALIVE));
         assertEquals(Status.ALIVE, member(2).status());
     }
 
     @Test
     void claimsAboutUnknownDeadAreIgnored() {
         for (Status gone : List.of(Status.DEAD, Status.LEFT)) {
-            rig.hear(1, claim(9, 0, gone));
+            rig.receive(1, claim(9, 0, gone));
             assertNull(rig.agent().roster().find(Swarm.member(9).id()));
         }
-        rig.hear(1, claim(9, 0, Status.ALIVE));
+        rig.receive(1, claim(9, 0, Status.ALIVE));
         assertEquals(Status.ALIVE, member(9).status());
     }
 
@@ -64,7 +64,7 @@ class ClaimsTest {
     void aClaimAgainstThisAgentIsRefutedWithAHigherIncarnation() {
         for (Status contrary : List.of(Status.SUSPECT, Status.DEAD, Status.LEFT)) {
             long before = member(0).incarnation();
-            rig.hear(1, claim(0, before, contrary));
+            rig.receive(1, claim(0, before, contrary));
             assertEquals(Swarm.member(0).with(before + 1, Status.ALIVE), member(0));
             assertEquals(List.of(new Event.Refuted(before + 1)), rig.events(Event.Refuted.class));
         }
@@ -73,31 +73,31 @@ class ClaimsTest {
     @Test
     void aForgedClaimAtTheHighestIncarnationIsRefuted() {
         long half = 1L << 62;
-        rig.hear(1, claim(0, half, Status.DEAD), claim(2, half, Status.ALIVE));
+        rig.receive(1, claim(0, half, Status.DEAD), claim(2, half, Status.ALIVE));
         assertEquals(half + 1, member(0).incarnation());
-        rig.hear(1, claim(0, Long.MAX_VALUE, Status.DEAD), claim(2, Long.MAX_VALUE, Status.DEAD));
+        rig.receive(1, claim(0, Long.MAX_VALUE, Status.DEAD), claim(2, Long.MAX_VALUE, Status.DEAD));
         assertEquals(Swarm.member(0).with(0, Status.ALIVE), member(0));
         assertEquals(Status.DEAD, member(2).status());
-        rig.hear(1, claim(2, 0, Status.ALIVE));
+        rig.receive(1, claim(2, 0, Status.ALIVE));
         assertEquals(Status.ALIVE, member(2).status());
     }
 
     /** A slow agent must not keep accusing others at the full rate (Lifeguard §IV-A). */
     @Test
     void anAgentThatIsSuspectedSlowsDown() {
-        rig.hear(1, claim(0, 0, Status.SUSPECT));
+        rig.receive(1, claim(0, 0, Status.SUSPECT));
         assertEquals(List.of(new Event.AwarenessChanged(1)), rig.events(Event.AwarenessChanged.class));
-        rig.hear(1, claim(0, 0, Status.SUSPECT), claim(0, 5, Status.ALIVE));
+        rig.receive(1, claim(0, 0, Status.SUSPECT), claim(0, 5, Status.ALIVE));
         assertEquals(List.of(), rig.events(Event.AwarenessChanged.class));
-        rig.hear(1, claim(0, 6, Status.DEAD));
+        rig.receive(1, claim(0, 6, Status.DEAD));
         assertEquals(List.of(new Event.AwarenessChanged(2)), rig.events(Event.AwarenessChanged.class));
     }
 
     @Test
     void aStaleClaimAgainstThisAgentIsNotRefuted() {
-        rig.hear(1, claim(0, 4, Status.SUSPECT));
+        rig.receive(1, claim(0, 4, Status.SUSPECT));
         assertEquals(5, member(0).incarnation());
-        rig.hear(1, claim(0, 4, Status.DEAD), claim(0, 5, Status.ALIVE));
+        rig.receive(1, claim(0, 4, Status.DEAD), claim(0, 5, Status.ALIVE));
         assertEquals(5, member(0).incarnation());
     }
 
@@ -105,8 +105,8 @@ class ClaimsTest {
     @Test
     void aClaimWithTheHighestIncarnationDoesNoHarm() {
         for (Status status : Status.values()) {
-            rig.hear(1, claim(0, Long.MAX_VALUE, status));
-            rig.hear(1, claim(0, Long.MAX_VALUE - 1, status));
+            rig.receive(1, claim(0, Long.MAX_VALUE, status));
+            rig.receive(1, claim(0, Long.MAX_VALUE - 1, status));
         }
         assertEquals(Status.ALIVE, member(0).status());
         assertTrue(member(0).incarnation() >= 0);
@@ -119,7 +119,7 @@ class ClaimsTest {
     @Test
     void aSuspicionWithFewConfirmationsHasALongTimeout() {
         Rig few = new Rig(20, Settings.lan());
-        few.hear(1, claim(2, 0, Status.SUSPECT));
+        few.receive(1, claim(2, 0, Status.SUSPECT));
         few.run(2_500 * MILLI);
         assertEquals(Status.SUSPECT, few.status(2));
         few.run(2_700 * MILLI);
@@ -129,9 +129,9 @@ class ClaimsTest {
     @Test
     void confirmationsShortenTheSuspicionTimeout() {
         Rig confirmed = new Rig(20, Settings.lan());
-        confirmed.hear(1, claim(2, 0, Status.SUSPECT, 1));
+        confirmed.receive(1, claim(2, 0, Status.SUSPECT, 1));
         for (int accuser = 3; accuser < 6; accuser++) {
-            confirmed.hear(accuser, claim(2, 0, Status.SUSPECT, accuser));
+            confirmed.receive(accuser, claim(2, 0, Status.SUSPECT, accuser));
         }
         confirmed.run(700 * MILLI);
         assertEquals(Status.SUSPECT, confirmed.status(2));
@@ -143,7 +143,7 @@ class ClaimsTest {
     void oneAccuserThatRepeatsItselfConfirmsNothing() {
         Rig repeated = new Rig(20, Settings.lan());
         for (int i = 0; i < 10; i++) {
-            repeated.hear(1, claim(2, 0, Status.SUSPECT, 1));
+            repeated.receive(1, claim(2, 0, Status.SUSPECT, 1));
         }
         repeated.run(1_100 * MILLI);
         assertEquals(Status.SUSPECT, repeated.status(2));
@@ -151,59 +151,59 @@ class ClaimsTest {
 
     @Test
     void aTimelyRefutationClearsTheSuspicion() {
-        rig.hear(1, claim(2, 0, Status.SUSPECT)).hear(2, claim(2, 1, Status.ALIVE, 2));
+        rig.receive(1, claim(2, 0, Status.SUSPECT)).receive(2, claim(2, 1, Status.ALIVE, 2));
         rig.run(600 * MILLI);
         assertEquals(Status.ALIVE, member(2).status());
     }
 
     @Test
     void aSenderThatIsMarkedDeadIsNotified() {
-        rig.hear(1, claim(2, 0, Status.DEAD));
-        rig.said();
-        rig.hear(2, new Message.Digest(1));
-        assertTrue(rig.saidTo(Swarm.address(2)).contains(claim(2, 0, Status.DEAD, 0)));
+        rig.receive(1, claim(2, 0, Status.DEAD));
+        rig.sent();
+        rig.receive(2, new Message.Digest(1));
+        assertTrue(rig.sentTo(Swarm.address(2)).contains(claim(2, 0, Status.DEAD, 0)));
     }
 
     @Test
     void aPingForAnotherAgentIsNotAcknowledged() {
-        rig.hear(1, new Message.Ping(7, Swarm.member(3).id()));
-        assertTrue(rig.saidTo(Swarm.address(1)).stream().noneMatch(Message.Ack.class::isInstance));
-        rig.hear(1, new Message.Ping(8, Swarm.member(0).id()));
-        assertTrue(rig.saidTo(Swarm.address(1)).contains(new Message.Ack(8)));
+        rig.receive(1, new Message.Ping(7, Swarm.member(3).id()));
+        assertTrue(rig.sentTo(Swarm.address(1)).stream().noneMatch(Message.Ack.class::isInstance));
+        rig.receive(1, new Message.Ping(8, Swarm.member(0).id()));
+        assertTrue(rig.sentTo(Swarm.address(1)).contains(new Message.Ack(8)));
     }
 
     @Test
     void aRelayForwardsTheAckOrSendsANack() {
-        rig.hear(1, new Message.PingRequest(40, Swarm.member(2).id(), Swarm.address(2)));
-        Message.Ping ping = rig.saidTo(Swarm.address(2)).stream()
+        rig.receive(1, new Message.PingRequest(40, Swarm.member(2).id(), Swarm.address(2)));
+        Message.Ping ping = rig.sentTo(Swarm.address(2)).stream()
                 .filter(Message.Ping.class::isInstance)
                 .map(Message.Ping.class::cast)
                 .findFirst()
                 .orElseThrow();
         assertEquals(Swarm.member(2).id(), ping.target());
-        rig.hear(2, new Message.Ack(ping.sequence()));
-        assertEquals(List.of(new Message.Ack(40)), rig.saidTo(Swarm.address(1)));
-        rig.hear(1, new Message.PingRequest(41, Swarm.member(3).id(), Swarm.address(3)));
-        rig.said();
+        rig.receive(2, new Message.Ack(ping.sequence()));
+        assertEquals(List.of(new Message.Ack(40)), rig.sentTo(Swarm.address(1)));
+        rig.receive(1, new Message.PingRequest(41, Swarm.member(3).id(), Swarm.address(3)));
+        rig.sent();
         rig.run(200 * MILLI);
-        assertTrue(rig.saidTo(Swarm.address(1)).contains(new Message.Nack(41)));
+        assertTrue(rig.sentTo(Swarm.address(1)).contains(new Message.Nack(41)));
     }
 
     /** Ping requests from peers must not crowd out the agent's own probes. */
     @Test
     void requestsOfOthersDoNotKeepAnAgentFromProbing() {
         for (int i = 0; i < 200; i++) {
-            rig.hear(1, new Message.PingRequest(i, Swarm.member(50 + i).id(), Swarm.address(50 + i)));
+            rig.receive(1, new Message.PingRequest(i, Swarm.member(50 + i).id(), Swarm.address(50 + i)));
         }
-        rig.said();
-        boolean own = rig.run(150 * MILLI).said().stream()
+        rig.sent();
+        boolean own = rig.run(150 * MILLI).sent().stream()
                 .anyMatch(message -> message instanceof Message.Ping ping && isMember(ping.target()));
         for (int i = 0; i < 20; i++) {
             for (int j = 0; j < 50; j++) {
-                rig.hear(1, new Message.PingRequest(j, Swarm.member(50 + j).id(), Swarm.address(50 + j)));
+                rig.receive(1, new Message.PingRequest(j, Swarm.member(50 + j).id(), Swarm.address(50 + j)));
             }
-            rig.said();
-            own |= rig.run(100 * MILLI).said().stream()
+            rig.sent();
+            own |= rig.run(100 * MILLI).sent().stream()
                     .anyMatch(message -> message instanceof Message.Ping ping && isMember(ping.target()));
         }
         assertTrue(own, "the agent sent no probe of its own");

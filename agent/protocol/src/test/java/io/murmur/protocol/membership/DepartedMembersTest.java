@@ -70,7 +70,7 @@ class DepartedMembersTest {
         long now = rig.nowNanos() / MILLI;
         Departure recent = new Departure(Swarm.member(11).with(0, Status.DEAD), now - 1_000);
         Departure longAgo = new Departure(Swarm.member(12).with(0, Status.DEAD), now - FORGET_SECONDS * 1_000);
-        rig.agent().await(rig.nowNanos(), List.of(recent, longAgo));
+        rig.agent().restoreDead(rig.nowNanos(), List.of(recent, longAgo));
         assertEquals(List.of(recent), rig.agent().dead());
     }
 
@@ -102,7 +102,7 @@ class DepartedMembersTest {
     void ignoresAnUndatedOrOldDeathOfAnUnknownMember() {
         Rig rig = new Rig(5, forgetful());
         long now = rig.nowNanos() / MILLI;
-        rig.hear(1, died(9, Swarm.member(1).id()), died(10, now - FORGET_SECONDS * 1_000), died(11, now - 1_000));
+        rig.receive(1, died(9, Swarm.member(1).id()), died(10, now - FORGET_SECONDS * 1_000), died(11, now - 1_000));
         assertNull(rig.agent().roster().find(Swarm.member(9).id()));
         assertNull(rig.agent().roster().find(Swarm.member(10).id()));
         assertEquals(Status.DEAD, rig.status(11));
@@ -117,7 +117,7 @@ class DepartedMembersTest {
         swarm.act(2, agent -> agent.leave(swarm.nowNanos()));
         swarm.run(2 * SECOND);
         assertEquals(Status.DEAD, status(swarm, 0, 2));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> status(swarm, 0, 2) == Status.LEFT, 30 * SECOND));
     }
 

@@ -38,7 +38,7 @@ class DuplicateIdentityProperties {
             swarm.join(new Member(7, address, i * incarnations, Status.ALIVE, "copy"), address, i % MEMBERS);
         }
         swarm.run(20 * SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(20 * SECOND);
         int[] active = IntStream.range(MEMBERS, swarm.size())
                 .filter(i -> swarm.agent(i).lifecycle() != Lifecycle.SILENT)

@@ -9,7 +9,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -52,12 +52,12 @@ class DuplicateIdentityTest {
         });
     }
 
-    private List<Event.TwinNoticed> detections(int index) {
-        return swarm.chronicle().observations().stream()
+    private List<Event.DuplicateDetected> detections(int index) {
+        return swarm.history().observations().stream()
                 .filter(observation -> observation.agent() == index)
                 .map(observation -> observation.event())
-                .filter(Event.TwinNoticed.class::isInstance)
-                .map(Event.TwinNoticed.class::cast)
+                .filter(Event.DuplicateDetected.class::isInstance)
+                .map(Event.DuplicateDetected.class::cast)
                 .toList();
     }
 
@@ -74,16 +74,16 @@ class DuplicateIdentityTest {
         int copy = swarm.join(copy(Swarm.address(5), incarnation), Swarm.address(5), 0);
         assertTrue(swarm.until(() -> isSilent(copy), 2 * SECOND));
         swarm.run(SECOND);
-        assertEquals(List.of(new Event.TwinNoticed(Swarm.address(5), false)), detections(4));
-        assertEquals(List.of(new Event.TwinNoticed(Swarm.address(4), true)), detections(copy));
+        assertEquals(List.of(new Event.DuplicateDetected(Swarm.address(5), false)), detections(4));
+        assertEquals(List.of(new Event.DuplicateDetected(Swarm.address(4), true)), detections(copy));
         assertTrue(allSeeItAt(Swarm.address(4)));
-        assertEquals(new Outcome.Refused(Refusal.IDENTITY), swarm.put(copy, "key", "value"));
+        assertEquals(new Outcome.Rejected(WriteRejection.IDENTITY), swarm.put(copy, "key", "value"));
         assertTrue(swarm.put(4, "key", "value") instanceof Outcome.Written);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.run(30 * SECOND);
-        assertEquals(0, swarm.chronicle().count(Event.Refuted.class, _ -> true));
-        assertEquals(0, swarm.chronicle().count(Event.MemberChanged.class, _ -> true));
-        assertTrue(swarm.chronicle().sendings().stream()
+        assertEquals(0, swarm.history().count(Event.Refuted.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.MemberChanged.class, _ -> true));
+        assertTrue(swarm.history().sendings().stream()
                 .filter(sending -> sending.from() == copy)
                 .allMatch(sending -> sending.sent().to().equals(Swarm.address(4))));
     }
@@ -96,7 +96,7 @@ class DuplicateIdentityTest {
         assertTrue(swarm.until(() -> allSeeItAt(Swarm.address(5)), 5 * SECOND));
         swarm.run(30 * SECOND);
         assertTrue(allSeeItAt(Swarm.address(5)));
-        assertEquals(0, swarm.chronicle().count(Event.TwinNoticed.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.DuplicateDetected.class, _ -> true));
     }
 
     /** The configuration was copied too, including the advertised address. */
@@ -106,7 +106,7 @@ class DuplicateIdentityTest {
         int copy = swarm.join(Swarm.member(4), Swarm.address(7), 0, 1);
         assertTrue(swarm.until(() -> isSilent(copy), 2 * SECOND));
         swarm.run(SECOND);
-        assertEquals(List.of(new Event.TwinNoticed(Swarm.address(7), false)), detections(4));
+        assertEquals(List.of(new Event.DuplicateDetected(Swarm.address(7), false)), detections(4));
         assertTrue(allSeeItAt(Swarm.address(4)));
     }
 
@@ -117,7 +117,7 @@ class DuplicateIdentityTest {
         int behind = swarm.join(member, Swarm.address(9), 0, 1);
         swarm.run(30 * SECOND);
         assertEquals(Lifecycle.READY, swarm.agent(behind).lifecycle());
-        assertEquals(0, swarm.chronicle().count(Event.TwinNoticed.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.DuplicateDetected.class, _ -> true));
     }
 
     /** The duplicates ran on opposite sides of a long partition. */
@@ -128,7 +128,7 @@ class DuplicateIdentityTest {
         int copy = swarm.join(copy(Swarm.address(5), incarnation), Swarm.address(5), 2, 3);
         swarm.run(60 * SECOND);
         assertTrue(!isSilent(4) && !isSilent(copy));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> isSilent(copy), 15 * SECOND));
         assertTrue(swarm.until(() -> allSeeItAt(Swarm.address(4)), 15 * SECOND));
         assertTrue(!isSilent(4));
@@ -149,7 +149,7 @@ class DuplicateIdentityTest {
         }
         assertTrue(swarm.until(
                 () -> IntStream.range(5, 13).filter(i -> !isSilent(i)).count() == 1, 10 * SECOND));
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(10 * SECOND);
         assertEquals(1, IntStream.range(5, 13).filter(i -> !isSilent(i)).count());
         int active = IntStream.range(5, 13).filter(i -> !isSilent(i)).sum();
@@ -162,10 +162,10 @@ class DuplicateIdentityTest {
         int second = swarm.join(copy(Swarm.address(6), 0), Swarm.address(6), 0);
         swarm.run(5 * SECOND);
         assertTrue(isSilent(copy) && isSilent(second));
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.crash(4);
         swarm.run(10 * SECOND);
-        assertEquals(2, swarm.chronicle().count(Event.TwinGone.class, _ -> true));
+        assertEquals(2, swarm.history().count(Event.DuplicateGone.class, _ -> true));
     }
 
     /** A CPU-starved agent responds late. Its duplicate must stay silent in the meantime. */
@@ -176,10 +176,10 @@ class DuplicateIdentityTest {
         assertTrue(isSilent(copy));
         swarm.network().only((from, to) -> from != 4 && to != 4);
         swarm.run(4 * SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(10 * SECOND);
         assertTrue(isSilent(copy));
-        assertEquals(0, swarm.chronicle().count(Event.TwinGone.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.DuplicateGone.class, _ -> true));
     }
 
     /** A third party replays datagrams from a previous run of the agent. */
@@ -188,11 +188,11 @@ class DuplicateIdentityTest {
         Rig rig = new Rig(5, Settings.lan());
         long own = Swarm.member(0).id();
         Message.Ping old = new Message.Ping(12, 1);
-        rig.hear(3, Datagram.from(own, old));
-        rig.hear(3, Datagram.from(own, new Message.Ack(12), new Message.Ping(0, 1)));
+        rig.receive(3, Datagram.from(own, old));
+        rig.receive(3, Datagram.from(own, new Message.Ack(12), new Message.Ping(0, 1)));
         rig.run(10 * SECOND);
         assertEquals(Lifecycle.READY, rig.agent().lifecycle());
-        assertEquals(List.of(), rig.events(Event.TwinNoticed.class));
+        assertEquals(List.of(), rig.events(Event.DuplicateDetected.class));
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks that all agents detect a failure quickly, without false positives. */
 class FailureDetectionTest {
     private static long deaths(Swarm swarm) {
-        return swarm.chronicle()
+        return swarm.history()
                 .count(Event.MemberChanged.class, change -> change.member().status() == Status.DEAD);
     }
 
@@ -66,7 +66,7 @@ class FailureDetectionTest {
     void aLargerSwarmUsesMoreRelays(int size, int relays) {
         Rig rig = new Rig(size, Settings.lan());
         rig.run(2 * SECOND);
-        List<Message> sent = rig.said();
+        List<Message> sent = rig.sent();
         Message.PingRequest first = sent.stream()
                 .filter(Message.PingRequest.class::isInstance)
                 .map(Message.PingRequest.class::cast)
@@ -90,7 +90,7 @@ class FailureDetectionTest {
             };
         });
         Member accused = Swarm.member(1).with(Status.SUSPECT);
-        rig.hear(
+        rig.receive(
                 2,
                 Datagram.from(
                                 Swarm.member(2).id(),
@@ -128,7 +128,7 @@ class FailureDetectionTest {
         for (int minute = 0; minute < 10; minute++) {
             swarm.run(60 * SECOND);
             assertEquals(0, deaths(swarm), "in minute " + minute);
-            swarm.chronicle().clear();
+            swarm.history().clear();
         }
     }
 
@@ -148,11 +148,11 @@ class FailureDetectionTest {
         swarm.network().only((from, to) -> !(from + to == 3 && from * to == 2));
         swarm.run(120 * SECOND);
         assertEquals(0, deaths(swarm));
-        assertTrue(swarm.chronicle().count(Event.ProbeEnded.class, end -> end.outcome() == Event.ProbeOutcome.INDIRECT)
+        assertTrue(swarm.history().count(Event.ProbeCompleted.class, end -> end.outcome() == Event.ProbeOutcome.INDIRECT)
                 > 10);
         assertEquals(
                 0,
-                swarm.chronicle()
+                swarm.history()
                         .count(
                                 Event.MemberChanged.class,
                                 change -> change.member().status() == Status.SUSPECT));
@@ -165,15 +165,15 @@ class FailureDetectionTest {
         swarm.run(3 * SECOND);
         swarm.network().only((from, to) -> from != 6 && to != 6);
         assertTrue(swarm.until(() -> suspicions(swarm) > 0, 10 * SECOND));
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(10 * SECOND);
         assertEquals(0, deaths(swarm));
-        assertTrue(swarm.chronicle().events(Event.Refuted.class).findAny().isPresent());
+        assertTrue(swarm.history().events(Event.Refuted.class).findAny().isPresent());
         assertTrue(swarm.running().stream().allMatch(agent -> Swarm.status(agent, 6) == Status.ALIVE));
     }
 
     private static long suspicions(Swarm swarm) {
-        return swarm.chronicle()
+        return swarm.history()
                 .count(Event.MemberChanged.class, change -> change.member().status() == Status.SUSPECT);
     }
 
@@ -183,10 +183,10 @@ class FailureDetectionTest {
         swarm.run(90 * SECOND);
         for (int agent = 0; agent < 20; agent++) {
             int prober = agent;
-            List<Long> targets = swarm.chronicle().observations().stream()
+            List<Long> targets = swarm.history().observations().stream()
                     .filter(observed -> observed.agent() == prober)
-                    .filter(observed -> observed.event() instanceof Event.ProbeEnded)
-                    .map(observed -> ((Event.ProbeEnded) observed.event()).target())
+                    .filter(observed -> observed.event() instanceof Event.ProbeCompleted)
+                    .map(observed -> ((Event.ProbeCompleted) observed.event()).target())
                     .toList();
             assertTrue(targets.size() > 60, "a probe a second");
             assertEquals(19, targets.subList(0, 19).stream().distinct().count(), "agent " + agent);
@@ -201,14 +201,14 @@ class FailureDetectionTest {
         swarm.run(20 * SECOND);
         int highest = awareness(swarm);
         assertTrue(highest >= 3 && highest <= Settings.lan().membership().awarenessMax(), "awareness " + highest);
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(120 * SECOND);
         assertEquals(0, awareness(swarm));
     }
 
     /** Returns the awareness that agent 3 last reported. */
     private static int awareness(Swarm swarm) {
-        return swarm.chronicle().observations().stream()
+        return swarm.history().observations().stream()
                 .filter(observed -> observed.agent() == 3)
                 .map(History.Observation::event)
                 .filter(Event.AwarenessChanged.class::isInstance)

@@ -24,18 +24,18 @@ class FlappingTest {
         Swarm swarm = Swarm.of(AGENTS, Settings.lan(), 93);
         swarm.network().latency(MILLI, 20 * MILLI);
         swarm.run(10 * SECOND);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         for (int i = 0; i < CUTS; i++) {
             swarm.network().only((from, to) -> from != BAD && to != BAD);
             swarm.run(3 * SECOND);
-            swarm.network().whole();
+            swarm.network().heal();
             swarm.run(2 * SECOND);
         }
-        long claims = swarm.chronicle().count(Event.MemberChanged.class, _ -> true) / AGENTS;
-        long each = swarm.chronicle().sendings().size() / AGENTS;
+        long claims = swarm.history().count(Event.MemberChanged.class, _ -> true) / AGENTS;
+        long each = swarm.history().sendings().size() / AGENTS;
         assertTrue(claims >= 2 * CUTS, "the swarm noticed: " + claims);
         assertTrue(each < DATAGRAMS_PER_CLAIM * claims, each + " datagrams for " + claims + " claims");
-        long others = swarm.chronicle()
+        long others = swarm.history()
                 .count(
                         Event.MemberChanged.class,
                         change -> change.member().status() == Status.DEAD

@@ -11,7 +11,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Swarm;
@@ -84,9 +84,9 @@ class JoinTest {
     @Test
     void aLeaveReachesAllMembersBeforeTheAgentStops() {
         Swarm swarm = joined(20, 45);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.act(7, agent -> agent.leave(swarm.nowNanos()));
-        assertEquals(new Outcome.Refused(Refusal.LEAVING), swarm.put(7, "key", "value"));
+        assertEquals(new Outcome.Rejected(WriteRejection.LEAVING), swarm.put(7, "key", "value"));
         swarm.run(50 * MILLI);
         for (int i = 0; i < 20; i++) {
             assertEquals(Status.LEFT, Swarm.status(swarm.agent(i), 7), "agent " + i);
@@ -96,11 +96,11 @@ class JoinTest {
         swarm.run(20 * SECOND);
         assertEquals(
                 0,
-                swarm.chronicle()
+                swarm.history()
                         .count(
                                 Event.MemberChanged.class,
                                 change -> change.member().status() == Status.SUSPECT));
-        assertEquals(0, swarm.chronicle().count(Event.Refuted.class, _ -> true));
+        assertEquals(0, swarm.history().count(Event.Refuted.class, _ -> true));
     }
 
     @Test
@@ -108,9 +108,9 @@ class JoinTest {
         Swarm swarm = joined(5, 46);
         swarm.act(2, agent -> agent.leave(swarm.nowNanos()));
         swarm.run(2 * SECOND);
-        swarm.chronicle().clear();
+        swarm.history().clear();
         swarm.run(20 * SECOND);
-        assertTrue(swarm.chronicle().sendings().stream().noneMatch(sending -> sending.from() == 2));
+        assertTrue(swarm.history().sendings().stream().noneMatch(sending -> sending.from() == 2));
     }
 
     @Test
@@ -161,13 +161,13 @@ class JoinTest {
             swarm.run(30 * SECOND);
             swarm.restart(i + 3, i, 0, 1);
         }
-        swarm.network().whole();
+        swarm.network().heal();
         swarm.run(30 * SECOND);
         for (int agent = 0; agent < 12; agent++) {
             long[] highest = new long[12];
             int observer = agent;
             boolean restarted = agent >= 3 && agent < 6;
-            List<Member> changes = swarm.chronicle().observations().stream()
+            List<Member> changes = swarm.history().observations().stream()
                     .filter(observed -> observed.agent() == observer)
                     .filter(observed -> observed.event() instanceof Event.MemberChanged)
                     .map(observed -> ((Event.MemberChanged) observed.event()).member())

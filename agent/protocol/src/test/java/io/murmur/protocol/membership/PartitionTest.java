@@ -25,7 +25,7 @@ class PartitionTest {
         swarm.run(2 * SECOND);
         swarm.network().only((from, to) -> from < cut == to < cut);
         assertTrue(swarm.until(() -> isSplit(swarm, size, cut), 180 * SECOND), "each side declares the other dead");
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.allSeeAlive(IntStream.range(0, size).toArray()), 60 * SECOND));
         swarm.run(30 * SECOND);
         assertTrue(swarm.allSeeAlive(IntStream.range(0, size).toArray()), "and it stays so");
@@ -42,7 +42,7 @@ class PartitionTest {
         swarm.network().only((from, to) -> from % 3 == to % 3);
         assertTrue(swarm.until(
                 () -> swarm.running().stream().allMatch(agent -> agent.roster().live() == 6), 180 * SECOND));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.allSeeAlive(IntStream.range(0, 18).toArray()), 90 * SECOND));
     }
 
@@ -62,7 +62,7 @@ class PartitionTest {
         }
         swarm.run(10 * SECOND);
         assertTrue(swarm.running().stream().allMatch(agent -> agent.roster().live() == 5));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.allSeeAlive(IntStream.range(0, 10).toArray()), 60 * SECOND));
     }
 
@@ -73,7 +73,7 @@ class PartitionTest {
         swarm.network().only((from, to) -> from != 5);
         swarm.run(60 * SECOND);
         assertEquals(Status.DEAD, Swarm.status(swarm.agent(0), 5));
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.allSeeAlive(IntStream.range(0, 12).toArray()), 60 * SECOND));
     }
 

@@ -84,7 +84,7 @@ class ReplacementTest {
         assertTrue(swarm.until(() -> Swarm.status(swarm.agent(0), 3) == Status.DEAD, 30 * SECOND));
         assertTrue(dismiss(0, 3));
         swarm.run(60 * SECOND);
-        swarm.network().whole();
+        swarm.network().heal();
         assertTrue(swarm.until(() -> swarm.allSeeAlive(0, 1, 2, 3, 4), 15 * SECOND));
     }
 }

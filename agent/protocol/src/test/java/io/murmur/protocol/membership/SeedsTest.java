@@ -29,7 +29,7 @@ class SeedsTest {
 
         rig.agent().seeds(rig.nowNanos(), SeedList.of(List.of(Swarm.address(1))));
 
-        assertFalse(rig.saidTo(Swarm.address(1)).isEmpty());
+        assertFalse(rig.sentTo(Swarm.address(1)).isEmpty());
     }
 
     @Test
@@ -52,9 +52,9 @@ class SeedsTest {
         rig.run(20 * SECOND);
         assertEquals(Lifecycle.READY, rig.agent().lifecycle());
 
-        rig.said();
+        rig.sent();
         rig.run(20 * SECOND);
 
-        assertFalse(rig.saidTo(Swarm.address(1)).isEmpty());
+        assertFalse(rig.sentTo(Swarm.address(1)).isEmpty());
     }
 }

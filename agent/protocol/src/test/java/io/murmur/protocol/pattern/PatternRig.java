@@ -58,7 +58,7 @@ final class PatternRig implements SwarmPatterns.Listener {
                     write(agent, topic, value.apply(agent));
                 }
             }
-            patterns.observe(nowMillis, new Event.RoundBegan(3, 0));
+            patterns.observe(nowMillis, new Event.RoundStarted(3, 0));
         }
         return this;
     }
@@ -100,7 +100,7 @@ final class PatternRig implements SwarmPatterns.Listener {
         return started.stream().map(Pattern::kind).toList();
     }
 
-    List<Pattern> began() {
+    List<Pattern> started() {
         return started;
     }
 
@@ -113,7 +113,7 @@ final class PatternRig implements SwarmPatterns.Listener {
     }
 
     @Override
-    public void began(Pattern pattern) {
+    public void started(Pattern pattern) {
         started.add(pattern);
     }
 

@@ -84,7 +84,7 @@ class SwarmPatternsTest {
         IntFunction<String> load =
                 agent -> String.valueOf(50 + 10 * rig.random().nextGaussian() + (agent == 7 ? 900 : 0));
         rig.pass(60_000, 5_000, "load", load);
-        assertEquals(List.of(new Pattern(PatternKind.ANOMALY, "load", 1, PatternRig.id(7))), rig.began());
+        assertEquals(List.of(new Pattern(PatternKind.ANOMALY, "load", 1, PatternRig.id(7))), rig.started());
     }
 
     @Test
@@ -119,7 +119,7 @@ class SwarmPatternsTest {
                         agent -> String.valueOf(calm.random().nextInt(values)));
                 calm.die(i);
             }
-            assertEquals(List.of(), calm.began(), "seed " + seed);
+            assertEquals(List.of(), calm.started(), "seed " + seed);
         }
     }
 }

@@ -75,8 +75,8 @@ class RosterProperties {
 
         for (Member member : members) {
             assertEquals(member, roster.find(member.id()));
-            assertEquals(-1, roster.placeOf(member.id() - 1));
-            assertEquals(-1, roster.placeOf(member.id() + 1));
+            assertEquals(-1, roster.slotOf(member.id() - 1));
+            assertEquals(-1, roster.slotOf(member.id() + 1));
         }
     }
 
@@ -104,7 +104,7 @@ class RosterProperties {
 
     private static List<Member> bySlot(Roster roster) {
         List<Member> all = new ArrayList<>();
-        for (int slot = 0; slot < roster.places(); slot++) {
+        for (int slot = 0; slot < roster.slots(); slot++) {
             Member member = roster.at(slot);
             if (member != null) {
                 all.add(member);
@@ -152,7 +152,7 @@ class RosterProperties {
 
     private static List<Optional<Member>> places(Roster roster) {
         List<Optional<Member>> all = new ArrayList<>();
-        for (int slot = 0; slot < roster.places(); slot++) {
+        for (int slot = 0; slot < roster.slots(); slot++) {
             all.add(Optional.ofNullable(roster.at(slot)));
         }
         return all;

@@ -48,9 +48,9 @@ class ZoneProperties {
     @Example
     void rejectsInvalidLabels() {
         for (String label : List.of("/", "a/", "/a", "a//b", "a\u0000", "a\nb", "\u00e9".repeat(33))) {
-            assertFalse(Zone.isOne(label), label);
+            assertFalse(Zone.isValid(label), label);
             assertThrows(IllegalArgumentException.class, () -> new Zone(label));
         }
-        assertTrue(Zone.isOne("\u00e9".repeat(32)));
+        assertTrue(Zone.isValid("\u00e9".repeat(32)));
     }
 }

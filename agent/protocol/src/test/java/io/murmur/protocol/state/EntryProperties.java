@@ -55,7 +55,7 @@ class EntryProperties {
         assertArrayEquals(key, entry.keyBytes());
         assertArrayEquals(value, entry.value());
         assertEquals(Kind.INLINE, entry.kind());
-        assertEquals(origin.scope().place(key, hasher), entry.key());
+        assertEquals(origin.scope().position(key, hasher), entry.key());
         assertEquals(hasher.leaf(entry.key(), entry.contentHash()), entry.hash());
         assertNotEquals(entry, Entry.tombstone(origin, key, hasher));
     }

@@ -83,7 +83,7 @@ class OwnedNameProperties {
             @ForAll @Size(min = 1, max = 40) byte[] name) {
         byte[] key = OwnedName.of(writers, name).key();
         Entry entry = Entry.put(new Origin(1, agent.id(), Scope.SWARM), key, name, hasher);
-        assertEquals(writers.stream().anyMatch(writer -> writer.id() == agent.id()), entry.isByOwnerOfKey());
+        assertEquals(writers.stream().anyMatch(writer -> writer.id() == agent.id()), entry.isAuthorised());
         assertEquals(writers.contains(agent), OwnedName.admits(key, Hash.of(agent.id(), agent.rest(), 3, 4)));
     }
 
@@ -92,7 +92,7 @@ class OwnedNameProperties {
         key[0] |= 1;
         assertNull(OwnedName.read(key));
         assertTrue(
-                Entry.tombstone(new Origin(1, agent, Scope.SWARM), key, hasher).isByOwnerOfKey());
+                Entry.tombstone(new Origin(1, agent, Scope.SWARM), key, hasher).isAuthorised());
         assertTrue(OwnedName.admits(key, Hash.of(agent, 0, 0, 0)));
     }
 

@@ -43,7 +43,7 @@ final class Samples {
     /** Returns every trie position that these entries can have. */
     static List<Hash> places(Hasher hasher) {
         return Stream.of(Scope.GROUP, Scope.SWARM)
-                .flatMap(scope -> KEYS.stream().map(key -> scope.place(bytes(key), hasher)))
+                .flatMap(scope -> KEYS.stream().map(key -> scope.position(bytes(key), hasher)))
                 .toList();
     }
 

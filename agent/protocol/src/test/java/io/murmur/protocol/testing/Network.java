@@ -62,7 +62,7 @@ public final class Network {
     }
 
     /** Removes all partitions, loss and duplication. */
-    public Network whole() {
+    public Network heal() {
         open = null;
         lossy = null;
         loss = 0;

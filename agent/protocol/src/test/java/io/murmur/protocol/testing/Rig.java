@@ -32,7 +32,7 @@ public final class Rig {
     private final Settings settings;
     private final PriorityQueue<Due> due =
             new PriorityQueue<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::order));
-    private long nowNanos = Swarm.BEGINNING_NANOS;
+    private long nowNanos = Swarm.START_NANOS;
     private long order;
 
     private record Due(long atNanos, long order, long token) {}
@@ -102,30 +102,30 @@ public final class Rig {
     }
 
     /** Delivers a datagram with these messages from a member. */
-    public Rig hear(int from, Message... messages) {
-        return hear(from, Datagram.from(Swarm.member(from).id(), messages));
+    public Rig receive(int from, Message... messages) {
+        return receive(from, Datagram.from(Swarm.member(from).id(), messages));
     }
 
-    public Rig hear(int from, Datagram datagram) {
-        return hear(from, datagram.encoded().toArray());
+    public Rig receive(int from, Datagram datagram) {
+        return receive(from, datagram.encoded().toArray());
     }
 
     /** Delivers arbitrary bytes. */
-    public Rig hear(int from, byte[] bytes) {
+    public Rig receive(int from, byte[] bytes) {
         agent.receive(nowNanos, Swarm.address(from), bytes, 0, bytes.length);
         collect();
         return this;
     }
 
     /** Returns the messages that the agent sent since the last call. */
-    public List<Message> said() {
+    public List<Message> sent() {
         return host.takeSent().stream()
                 .flatMap(sent -> sent.messages().stream())
                 .toList();
     }
 
     /** Returns the messages that the agent sent to one address. */
-    public List<Message> saidTo(Address to) {
+    public List<Message> sentTo(Address to) {
         return host.takeSent().stream()
                 .filter(sent -> sent.to().equals(to))
                 .flatMap(sent -> sent.messages().stream())

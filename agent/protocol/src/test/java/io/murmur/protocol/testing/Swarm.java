@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Swarm {
     /** The start time of every swarm, in November 2023. */
-    public static final long BEGINNING_NANOS = 1_700_000_000_000_000_000L;
+    public static final long START_NANOS = 1_700_000_000_000_000_000L;
 
     public static final long MILLI = 1_000_000L;
     public static final long SECOND = 1_000 * MILLI;
@@ -44,7 +44,7 @@ public final class Swarm {
     private final Settings settings;
     private final long seed;
     private final Network network;
-    private final History chronicle = new History();
+    private final History history = new History();
     private final Toolkit tools = Tools.plain(Seals.verifier());
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Address, Integer> indexByAddress = new HashMap<>();
@@ -53,7 +53,7 @@ public final class Swarm {
     private final Map<Integer, Long> clocks = new HashMap<>();
     private boolean timestamps;
     private Extension.@Nullable Factory extension;
-    private long nowNanos = BEGINNING_NANOS;
+    private long nowNanos = START_NANOS;
     private long order;
 
     /** @param source the source address of its datagrams */
@@ -222,7 +222,7 @@ public final class Swarm {
     }
 
     /** Makes every datagram carry its sender's wall clock from now on. */
-    public void tellTime() {
+    public void sendTimestamps() {
         timestamps = true;
     }
 
@@ -244,8 +244,8 @@ public final class Swarm {
         return network;
     }
 
-    public History chronicle() {
-        return chronicle;
+    public History history() {
+        return history;
     }
 
     public Toolkit tools() {
@@ -277,13 +277,13 @@ public final class Swarm {
             occur(alarm.delayNanos(), index, agent -> agent.fire(nowNanos, alarm.token()));
         }
         for (RecordingHost.Sent sent : node.host.takeSent()) {
-            chronicle.sent(nowNanos, index, sent);
+            history.sent(nowNanos, index, sent);
             Integer to = indexByAddress.get(sent.to());
             if (to != null) {
                 carry(index, to, sent.bytes());
             }
         }
-        node.host.takeEvents().forEach(event -> chronicle.observed(nowNanos, index, event));
+        node.host.takeEvents().forEach(event -> history.observed(nowNanos, index, event));
     }
 
     private void carry(int from, int to, Bytes bytes) {
@@ -291,14 +291,14 @@ public final class Swarm {
             long latency = network.latency(from, to);
             if (latency >= 0) {
                 long sentMillis = (nowNanos + clocks.getOrDefault(from, 0L)) / MILLI;
-                deliver(nodes.get(from).source, to, timestamps ? sentMillis : Agent.UNTOLD, bytes, latency);
+                deliver(nodes.get(from).source, to, timestamps ? sentMillis : Agent.NO_TIMESTAMP, bytes, latency);
             }
         }
     }
 
     /** Delivers a datagram from any address. */
     public void deliver(Address from, int to, Bytes bytes, long delayNanos) {
-        deliver(from, to, Agent.UNTOLD, bytes, delayNanos);
+        deliver(from, to, Agent.NO_TIMESTAMP, bytes, delayNanos);
     }
 
     private void deliver(Address from, int to, long sentMillis, Bytes bytes, long delayNanos) {

@@ -121,7 +121,7 @@ class DatagramProperties {
                         || message instanceof Message.Ack
                         || message instanceof Message.Nack
                         || message instanceof Message.PingRequest);
-        assertEquals(probe && !entries, Glance.probes(buffer, 0, writer.length()));
+        assertEquals(probe && !entries, DatagramPeek.isProbe(buffer, 0, writer.length()));
     }
 
     /** Returns a message as a datagram of this capacity carries it: without a creation context that does not fit. */
@@ -207,7 +207,7 @@ class DatagramProperties {
         for (Message message : all) {
             updates |= writer.write(message) && isUpdate(message);
         }
-        assertEquals(updates, DatagramLayout.carriesNews(buffer, 0));
+        assertEquals(updates, DatagramLayout.carriesUpdates(buffer, 0));
         assertNull(reader.read(buffer, 0, writer.length()));
         assertEquals(updates, reader.hasUpdates());
     }

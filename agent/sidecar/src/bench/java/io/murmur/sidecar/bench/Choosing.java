@@ -1,8 +1,8 @@
 package io.murmur.sidecar.bench;
 
-import io.murmur.protocol.choice.AgentChoice;
+import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.AgentCondition;
-import io.murmur.protocol.choice.ChoiceWish;
+import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.host.Event;
@@ -38,8 +38,8 @@ final class Choosing {
     private static final int AGENTS_ASKED = 5;
     private static final int RUNS = 100;
     private static final List<Where> WORKERS = Where.parseAll("role=worker");
-    private static final ChoiceWish WISH =
-            new ChoiceWish(5, Map.of(Criterion.LOAD, 1, Criterion.LATENCY, 1), true, "job");
+    private static final SelectionRequest WISH =
+            new SelectionRequest(5, Map.of(Criterion.LOAD, 1, Criterion.LATENCY, 1), true, "job");
 
     private final Catalogue catalogue = new Catalogue();
     private final Roster roster;
@@ -80,7 +80,7 @@ final class Choosing {
     }
 
     private List<RankedAgent> choose() {
-        return AgentChoice.of(Where.members(roster, Zone.NONE, WORKERS, catalogue::tags), catalogue::condition, WISH);
+        return AgentSelector.of(Where.members(roster, Zone.NONE, WORKERS, catalogue::tags), catalogue::condition, WISH);
     }
 
     static void measure(int size) {

@@ -35,7 +35,7 @@ final class Counts implements Observer {
         switch (event) {
             case Event.EntryApplied _ -> applied.increment();
             case Event.EntryIgnored _ -> ignored.increment();
-            case Event.RepairBegan _ -> repairs.increment();
+            case Event.RepairStarted _ -> repairs.increment();
             case Event.Throttled _ -> throttled.increment();
             case Event.MemberChanged changed -> {
                 if (changed.member().status() == Status.DEAD) {

@@ -5,7 +5,7 @@ import io.murmur.config.ServiceSpec;
 import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Catalogue;
-import io.murmur.sidecar.service.ServiceRefusal;
+import io.murmur.sidecar.service.RegistrationException;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Services.Search;
 import java.net.SocketException;
@@ -27,7 +27,7 @@ final class Discovery {
     private final Millis found = new Millis();
     private final Millis gone = new Millis();
 
-    void measure(int agents, int runs) throws SocketException, InterruptedException, ConfigException, ServiceRefusal {
+    void measure(int agents, int runs) throws SocketException, InterruptedException, ConfigException, RegistrationException {
         for (int i = 0; i < agents; i++) {
             catalogues.add(new Catalogue());
         }
@@ -58,7 +58,7 @@ final class Discovery {
     }
 
     private static void register(Swarm swarm, List<Services> services, int agent, String name, Millis times)
-            throws ConfigException, ServiceRefusal {
+            throws ConfigException, RegistrationException {
         ServiceSpec service = ServiceSpec.read(name, "{port: 80, address: 127.0.0.1}");
         long start = System.nanoTime();
         services.get(agent).register(service).join();

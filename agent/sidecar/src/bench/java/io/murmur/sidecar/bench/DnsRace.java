@@ -54,7 +54,7 @@ final class DnsRace {
             int ours = Objects.requireNonNull(agent(swarm).dns()).bound().getPort();
             try (Program load = dnsperf("warming", ours, 4 * TURN_SECONDS)) {
                 check(ours);
-                load.awaitEnd();
+                load.awaitExit();
             }
             for (int turn = 0; turn < TURNS; turn++) {
                 double ratio = rate("murmur-" + turn, ours) / rate("dnsmasq-" + turn, theirs);
@@ -95,7 +95,7 @@ final class DnsRace {
 
     private double rate(String name, int port) throws IOException, InterruptedException {
         try (Program load = dnsperf(name, port, TURN_SECONDS)) {
-            load.awaitEnd();
+            load.awaitExit();
             String log = load.log();
             double rate = Double.parseDouble(field(log, "Queries per second:"));
             System.out.printf(
@@ -121,7 +121,7 @@ final class DnsRace {
     private void check(int port) throws IOException, InterruptedException {
         try (Program dig =
                 start("dig", "dig -b 127.0.0.1 @127.0.0.1 -p " + port + " +noall +question +answer -f questions")) {
-            dig.awaitEnd();
+            dig.awaitExit();
             long right =
                     Stream.of(dig.log().split(";", -1)).filter(this::isRight).count();
             System.out.printf(

@@ -70,7 +70,7 @@ public final class Measure {
             for (int i = 0; i < writes; i++) {
                 Swarm.pause(3 * Swarm.SECOND + RANDOM.nextInt(1_500) * 1_000_000L);
                 byte[] key = ("key-" + i).getBytes(StandardCharsets.UTF_8);
-                Hash hash = Scope.SWARM.place(key, new Hasher());
+                Hash hash = Scope.SWARM.position(key, new Hasher());
                 long start = System.nanoTime();
                 swarm.nodes()
                         .get(RANDOM.nextInt(agents))

@@ -6,7 +6,7 @@ import java.util.Locale;
 /** The privilege level of an API caller. Each role includes those before it. */
 public enum AccessRole {
     /** May only check health. Needs no token. */
-    ANYBODY,
+    ANONYMOUS,
     /** May read and watch. */
     READ,
     /** May also write entries, propose questions and vote. */

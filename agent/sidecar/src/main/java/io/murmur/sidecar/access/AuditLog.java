@@ -83,10 +83,10 @@ public final class AuditLog implements AutoCloseable {
         try {
             append((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
             missing.addAndGet(-gap);
-            troubles.end(Trouble.AUDIT, "the audit log " + file + " is writable again");
+            troubles.clear(Trouble.AUDIT, "the audit log " + file + " is writable again");
         } catch (IOException e) {
             missing.addAndGet(lines.size() - (gap > 0 ? 1 : 0));
-            troubles.begin(
+            troubles.raise(
                     Trouble.AUDIT,
                     "cannot write the audit log " + file + " (" + e
                             + "). Free disk space or fix its permissions; the log then reports how many lines were lost");

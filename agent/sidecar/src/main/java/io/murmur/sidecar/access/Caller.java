@@ -10,5 +10,5 @@ public record Caller(String name, AccessRole role) {
     public static final Caller TRUSTED = new Caller("", AccessRole.ADMIN);
 
     /** A caller without a valid token, at an API that requires one. */
-    public static final Caller ANONYMOUS = new Caller("", AccessRole.ANYBODY);
+    public static final Caller ANONYMOUS = new Caller("", AccessRole.ANONYMOUS);
 }

@@ -96,7 +96,7 @@ public final class PemFiles {
     /** Returns the key as PKCS #8. PKCS #1 and SEC 1 keys get their algorithm from the certificate. */
     private static byte[] pkcs8(Path file, PublicKey publicKey) throws IOException {
         String text = new String(bytes(file), StandardCharsets.ISO_8859_1);
-        String error = SecretFile.flaw(file);
+        String error = SecretFile.permissionError(file);
         if (!error.isEmpty()) {
             throw new IOException(error);
         }

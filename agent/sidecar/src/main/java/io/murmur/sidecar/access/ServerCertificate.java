@@ -72,12 +72,12 @@ public final class ServerCertificate {
         String error = files.poll();
         Loaded active = files.current();
         if (!error.isEmpty()) {
-            troubles.begin(Trouble.CERTIFICATE, error + ". The API uses its previous certificate until this is fixed");
+            troubles.raise(Trouble.CERTIFICATE, error + ". The API uses its previous certificate until this is fixed");
         } else if (clock.instant().isBefore(active.warnFrom)) {
-            troubles.end(Trouble.CERTIFICATE, "the API's certificate " + file + " is valid again");
+            troubles.clear(Trouble.CERTIFICATE, "the API's certificate " + file + " is valid again");
         } else {
             String when = clock.instant().isBefore(active.expiry) ? " expires at " : " expired at ";
-            troubles.begin(Trouble.CERTIFICATE, "the API's certificate" + when + active.expiry + ": replace " + file);
+            troubles.raise(Trouble.CERTIFICATE, "the API's certificate" + when + active.expiry + ": replace " + file);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class Tokens {
                 continue;
             }
             Matcher parts = LINE.matcher(line);
-            if (!parts.matches() || !isName(parts.group(1))) {
+            if (!parts.matches() || !isValidName(parts.group(1))) {
                 // never log the line itself: it may contain a token
                 throw new IOException(file + ":" + (i + 1)
                         + ": expected NAME ROLE HASH, as `murmur token` writes it, with the role read, write or admin");
@@ -90,12 +90,12 @@ public final class Tokens {
     }
 
     /** Returns whether this is a valid name for a token. */
-    public static boolean isName(String name) {
+    public static boolean isValidName(String name) {
         return NAME.matcher(name).matches();
     }
 
     /** Generates a random token. */
-    public static String make(SecureRandom random) {
+    public static String generate(SecureRandom random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);

@@ -33,7 +33,7 @@ public final class TrustedCertificates {
     private TrustedCertificates() {}
 
     /** Returns a context that trusts only the authorities in this file. */
-    public static SSLContext in(Path file) throws IOException, GeneralSecurityException {
+    public static SSLContext fromFile(Path file) throws IOException, GeneralSecurityException {
         return trusting(PemFiles.certificates(file));
     }
 
@@ -41,7 +41,7 @@ public final class TrustedCertificates {
      * Adds the system's authorities to the JVM's defaults, unless the user has set a trust store. The runtime bundled
      * with Murmur does not know them otherwise. Thread-safe; only the first call has an effect.
      */
-    public static synchronized void addThoseOfTheMachine() {
+    public static synchronized void addSystemAuthorities() {
         if (installed || System.getProperty("javax.net.ssl.trustStore") != null) {
             return;
         }

@@ -24,7 +24,7 @@ public final class ActiveKeys {
 
     /** Applies a keyring and the reloadable settings. Blocks until they are in effect. */
     void apply(Config config, Keyring next) {
-        node.take(config, next).join();
+        node.reload(config, next).join();
         ring = next;
     }
 }

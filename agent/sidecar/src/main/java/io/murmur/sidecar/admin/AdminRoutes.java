@@ -15,7 +15,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.http.Route;
@@ -39,8 +39,8 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
     @Override
     public List<Route> routes() {
         Route version = Route.get("/v1/version", request -> showVersion())
-                .does("Returns the agent's identity and version.")
-                .tells(VersionDocument.class);
+                .summary("Returns the agent's identity and version.")
+                .responds(VersionDocument.class);
         return Stream.of(reloadAndKeyRoutes(), List.of(version), new HealthRoutes(node).routes(true))
                 .flatMap(List::stream)
                 .toList();
@@ -52,7 +52,7 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
                 200,
                 new VersionDocument(
                         version,
-                        Documents.hex(self.id()),
+                        Encodings.hex(self.id()),
                         self.name(),
                         Addresses.text(self.address()),
                         self.incarnation(),
@@ -62,38 +62,38 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
     private List<Route> reloadAndKeyRoutes() {
         return List.of(
                 Route.post("/v1/reload", request -> reload())
-                        .needs(AccessRole.ADMIN)
-                        .does("Reloads the agent's configuration and keys.")
-                        .tells(ReloadDocument.class)
-                        .refuses(CONFIGURATION, CUT),
+                        .role(AccessRole.ADMIN)
+                        .summary("Reloads the agent's configuration and keys.")
+                        .responds(ReloadDocument.class)
+                        .problems(CONFIGURATION, CUT),
                 Route.get("/v1/keys", request -> keys(() -> null))
-                        .does("Lists each agent's key numbers.")
-                        .tells(KeysDocument.class),
+                        .summary("Lists each agent's key numbers.")
+                        .responds(KeysDocument.class),
                 Route.post("/v1/keys", request -> keys(operations.keys()::add))
-                        .needs(AccessRole.ADMIN)
-                        .does("Generates a key and distributes it to all agents.")
-                        .tells(KeysDocument.class)
-                        .refuses(KEY_FILE, CUT, BUSY),
+                        .role(AccessRole.ADMIN)
+                        .summary("Generates a key and distributes it to all agents.")
+                        .responds(KeysDocument.class)
+                        .problems(KEY_FILE, CUT, BUSY),
                 Route.put("/v1/keys/{id}", request -> keys(request, operations.keys()::share))
-                        .needs(AccessRole.ADMIN)
-                        .does("Distributes a key from this agent's key file to all agents.")
-                        .tells(KeysDocument.class)
-                        .refuses(NOT_FOUND, CUT, BUSY),
+                        .role(AccessRole.ADMIN)
+                        .summary("Distributes a key from this agent's key file to all agents.")
+                        .responds(KeysDocument.class)
+                        .problems(NOT_FOUND, CUT, BUSY),
                 Route.put("/v1/keys/{id}/use", request -> keys(request, operations.keys()::use))
-                        .needs(AccessRole.ADMIN)
-                        .does("Makes all agents encrypt with a key. Every agent must already have it.")
-                        .tells(KeysDocument.class)
-                        .refuses(NOT_FOUND, CUT, BUSY),
+                        .role(AccessRole.ADMIN)
+                        .summary("Makes all agents encrypt with a key. Every agent must already have it.")
+                        .responds(KeysDocument.class)
+                        .problems(NOT_FOUND, CUT, BUSY),
                 Route.delete("/v1/keys/{id}", request -> keys(request, operations.keys()::remove))
-                        .needs(AccessRole.ADMIN)
-                        .does("Removes a key from all agents. No agent may still encrypt with it.")
-                        .tells(KeysDocument.class)
-                        .refuses(NOT_FOUND, CUT, BUSY));
+                        .role(AccessRole.ADMIN)
+                        .summary("Removes a key from all agents. No agent may still encrypt with it.")
+                        .responds(KeysDocument.class)
+                        .problems(NOT_FOUND, CUT, BUSY));
     }
 
     private ApiResponse reload() throws ApiException {
         try {
-            return ApiResponse.json(200, ReloadDocument.of(operations.reload().now()));
+            return ApiResponse.json(200, ReloadDocument.of(operations.reload().run()));
         } catch (OperationException e) {
             throw toApiException(e);
         }

@@ -24,7 +24,7 @@ public interface ConfigSource {
     KeyFile keyFile(Config config);
 
     /** Called after a reload, to apply the settings that belong to the process rather than the agent. */
-    default void taken(Config config) {}
+    default void onReload(Config config) {}
 
     /** Returns a constant source, for an agent without a configuration file. */
     static ConfigSource of(Config config, Keyring keyring) {

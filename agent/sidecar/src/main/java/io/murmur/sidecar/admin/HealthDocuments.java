@@ -1,6 +1,6 @@
 package io.murmur.sidecar.admin;
 
-import static io.murmur.sidecar.http.Documents.lower;
+import static io.murmur.sidecar.http.Encodings.lower;
 
 import io.murmur.sidecar.health.Troubles.Report;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.admin.HealthDocuments.TroubleDocument;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
@@ -26,18 +26,18 @@ public final class HealthRoutes {
     public List<Route> routes(boolean exact) {
         return List.of(
                 route(Route.HEALTH, request -> exact ? exactResponse() : probeResponse(false))
-                        .does("Returns the agent's health: 200 if it is ready, otherwise 503."),
+                        .summary("Returns the agent's health: 200 if it is ready, otherwise 503."),
                 route(Route.HEALTH + "/ready", request -> probeResponse(false))
-                        .does("Readiness probe: 200 if the agent is ready, otherwise 503. The hashes may be stale."),
+                        .summary("Readiness probe: 200 if the agent is ready, otherwise 503. The hashes may be stale."),
                 route(Route.HEALTH + "/live", request -> probeResponse(true))
-                        .does("Liveness probe: 200 until the agent has left the swarm. The hashes may be stale."));
+                        .summary("Liveness probe: 200 until the agent has left the swarm. The hashes may be stale."));
     }
 
     private static Route route(String path, Route.Handler handler) {
         return Route.get(path, handler)
-                .needs(AccessRole.ANYBODY)
-                .tells(HealthDocument.class)
-                .tells(503, "application/json", HealthDocument.class);
+                .role(AccessRole.ANONYMOUS)
+                .responds(HealthDocument.class)
+                .responds(503, "application/json", HealthDocument.class);
     }
 
     private ApiResponse exactResponse() {
@@ -52,13 +52,13 @@ public final class HealthRoutes {
     /** @param liveness whether to respond with 200 if the agent is live but not ready */
     private ApiResponse response(View view, StateHashes.Roots hashes, boolean liveness) {
         List<TroubleDocument> troubles =
-                node.troubles().now().stream().map(TroubleDocument::of).toList();
+                node.troubles().active().stream().map(TroubleDocument::of).toList();
         boolean ready = view.lifecycle() == Lifecycle.READY && node.troubles().ready();
         boolean live = view.lifecycle() != Lifecycle.LEFT;
         HealthDocument document = new HealthDocument(
                 live,
                 ready,
-                Documents.lower(view.lifecycle()),
+                Encodings.lower(view.lifecycle()),
                 view.roster().live(),
                 view.state().size() + view.home().size(),
                 hashes.whole(),

@@ -30,12 +30,12 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
     record Item(int number, Bytes wrapped) {
         @Nullable
         String open(Keyring ring) {
-            String key = WrappedKey.open(ring, wrapped.toArray());
-            return key == null || Keyring.number(key) != number ? null : key;
+            String key = WrappedKey.unwrap(ring, wrapped.toArray());
+            return key == null || Keyring.keyId(key) != number ? null : key;
         }
 
         private boolean isSealedUnder(List<Integer> numbers) {
-            return wrapped.length() > 0 && numbers.contains(WrappedKey.sealedUnder(wrapped.toArray()));
+            return wrapped.length() > 0 && numbers.contains(WrappedKey.wrappingKeyId(wrapped.toArray()));
         }
     }
 
@@ -79,15 +79,15 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
      * means that an operator has edited the key file since, or if the agent cannot obtain the plan's primary key.
      */
     Keyring applyTo(Keyring ring) {
-        if (!known().containsAll(ring.numbers())) {
+        if (!known().containsAll(ring.keyIds())) {
             return ring;
         }
         Keyring all = ring;
         for (Item item : items) {
-            String key = all.numbers().contains(item.number) ? null : item.open(ring);
+            String key = all.keyIds().contains(item.number) ? null : item.open(ring);
             all = key == null ? all : all.plus(key);
         }
-        return all.numbers().contains(items.getFirst().number) ? all.only(numbers()) : ring;
+        return all.keyIds().contains(items.getFirst().number) ? all.only(numbers()) : ring;
     }
 
     byte[] encode() {

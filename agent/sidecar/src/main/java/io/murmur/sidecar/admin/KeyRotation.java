@@ -3,7 +3,7 @@ package io.murmur.sidecar.admin;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.ending.Lifetime;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
@@ -73,7 +73,7 @@ public final class KeyRotation implements Feature {
     public List<Holder> holders() {
         List<Holder> holders = new ArrayList<>();
         long self = node.self().id();
-        holders.add(new Holder(node.self(), keys.ring().numbers()));
+        holders.add(new Holder(node.self(), keys.ring().keyIds()));
         node.view().roster().forEach(member -> {
             if (member.id() != self && member.status() != Status.LEFT) {
                 holders.add(new Holder(member, entries.heldBy(member.id())));
@@ -90,10 +90,10 @@ public final class KeyRotation implements Feature {
             requireCapacity();
             KeyPlan before = currentPlan();
             String key = Keyring.generate(random);
-            while (before.known().contains(Keyring.number(key))) {
+            while (before.known().contains(Keyring.keyId(key))) {
                 key = Keyring.generate(random);
             }
-            number = Keyring.number(key);
+            number = Keyring.keyId(key);
             publishPlan(before.plus(item(key)));
         }
         awaitAll(held -> held.contains(number));
@@ -108,7 +108,7 @@ public final class KeyRotation implements Feature {
             List<Integer> others =
                     before.numbers().stream().filter(other -> other != number).toList();
             String key = keys.ring().only(List.of(number)).encoded().getFirst();
-            if (others.isEmpty() || keys.ring().numbers().getFirst() == number) {
+            if (others.isEmpty() || keys.ring().keyIds().getFirst() == number) {
                 throw new OperationException(
                         Reason.CUT, "the agent encrypts with this key, so all others already have it");
             }
@@ -118,7 +118,7 @@ public final class KeyRotation implements Feature {
     }
 
     private KeyPlan.Item item(String key) {
-        return new KeyPlan.Item(Keyring.number(key), Bytes.of(WrappedKey.seal(keys.ring(), key, random)));
+        return new KeyPlan.Item(Keyring.keyId(key), Bytes.of(WrappedKey.wrap(keys.ring(), key, random)));
     }
 
     /** Makes a key the primary, with which all agents encrypt. Every live agent must already have it. */
@@ -127,7 +127,7 @@ public final class KeyRotation implements Feature {
             requireKey(number);
             require(
                     held -> held.contains(number),
-                    "these agents have not reported the key " + Keyring.text(number)
+                    "these agents have not reported the key " + Keyring.formatId(number)
                             + ", and would be cut off: %s. Add it to their key files and run `murmur reload` there");
             KeyPlan before = currentPlan();
             List<Integer> numbers = Stream.concat(Stream.of(number), before.numbers().stream())
@@ -150,7 +150,7 @@ public final class KeyRotation implements Feature {
                             && !held.isEmpty()
                             && numbers.contains(held.getFirst())
                             && held.contains(numbers.getFirst()),
-                    "these agents encrypt with the key " + Keyring.text(number)
+                    "these agents encrypt with the key " + Keyring.formatId(number)
                             + " or have not reported their keys, and would be cut off: %s. Switch to another with `murmur keys use`");
             publishPlan(KeyPlan.of(numbers, before));
         }
@@ -166,11 +166,11 @@ public final class KeyRotation implements Feature {
                     Reason.KEY_FILE,
                     "this agent could not apply the last key change: see its log, or use another agent");
         }
-        return KeyPlan.of(keys.ring().numbers(), newest);
+        return KeyPlan.of(keys.ring().keyIds(), newest);
     }
 
     private void requireCapacity() throws OperationException {
-        if (keys.ring().numbers().size() >= KeyPlan.KEYS_MAX) {
+        if (keys.ring().keyIds().size() >= KeyPlan.KEYS_MAX) {
             throw new OperationException(
                     Reason.CUT, "the swarm has " + KeyPlan.KEYS_MAX + " keys already: remove one that is not in use");
         }
@@ -178,9 +178,9 @@ public final class KeyRotation implements Feature {
 
     private void requireKey(int number) throws OperationException {
         tick();
-        if (!keys.ring().numbers().contains(number)) {
+        if (!keys.ring().keyIds().contains(number)) {
             throw new OperationException(
-                    Reason.UNKNOWN_KEY, "this agent has no key " + Keyring.text(number) + "; see `murmur keys`");
+                    Reason.UNKNOWN_KEY, "this agent has no key " + Keyring.formatId(number) + "; see `murmur keys`");
         }
     }
 
@@ -240,7 +240,7 @@ public final class KeyRotation implements Feature {
             Outcome outcome = publisher
                     .writeOnce(KeyEntries.PLAN, Bytes.of(plan.encode()), Lifetime.FOREVER)
                     .join();
-            if (outcome instanceof Outcome.Refused(Refusal reason)) {
+            if (outcome instanceof Outcome.Rejected(WriteRejection reason)) {
                 throw new OperationException(Reason.BUSY, "the agent cannot accept writes: " + reason);
             }
         } catch (CompletionException e) {
@@ -268,7 +268,7 @@ public final class KeyRotation implements Feature {
             if (plan != null) {
                 adopt(plan.applyTo(keys.ring()));
             }
-            List<Integer> numbers = keys.ring().numbers();
+            List<Integer> numbers = keys.ring().keyIds();
             // A swarm that has only ever had one key needs no entry for each agent.
             if (plan != null
                     || numbers.size() > 1
@@ -318,6 +318,6 @@ public final class KeyRotation implements Feature {
     }
 
     private static String text(Keyring ring) {
-        return ring.numbers().stream().map(Keyring::text).collect(Collectors.joining(", "));
+        return ring.keyIds().stream().map(Keyring::formatId).collect(Collectors.joining(", "));
     }
 }

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.admin;
 
 import io.murmur.sidecar.admin.KeyRotation.Holder;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.security.Keyring;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents of the admin routes. As in {@link Documents}, their comments become the API's descriptions. */
+/** The JSON documents of the admin routes. As in {@link Encodings}, their comments become the API's descriptions. */
 public final class OperationDocuments {
     private OperationDocuments() {}
 
@@ -31,7 +31,7 @@ public final class OperationDocuments {
     public record KeysDocument(@Nullable String key, List<KeyHolderDocument> agents) {
         static KeysDocument of(@Nullable Integer changed, List<Holder> holders) {
             return new KeysDocument(
-                    changed == null ? null : Keyring.text(changed),
+                    changed == null ? null : Keyring.formatId(changed),
                     holders.stream().map(KeyHolderDocument::of).toList());
         }
     }
@@ -48,10 +48,10 @@ public final class OperationDocuments {
     public record KeyHolderDocument(String id, String name, String status, List<String> keys) {
         static KeyHolderDocument of(Holder holder) {
             return new KeyHolderDocument(
-                    Documents.hex(holder.member().id()),
+                    Encodings.hex(holder.member().id()),
                     holder.member().name(),
-                    Documents.lower(holder.member().status()),
-                    holder.numbers().stream().map(Keyring::text).toList());
+                    Encodings.lower(holder.member().status()),
+                    holder.numbers().stream().map(Keyring::formatId).toList());
         }
     }
 }

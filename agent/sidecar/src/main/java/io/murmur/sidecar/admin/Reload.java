@@ -44,7 +44,7 @@ public final class Reload {
     }
 
     /** Reads the configuration and applies the reloadable settings. */
-    public Result now() throws OperationException {
+    public Result run() throws OperationException {
         try {
             Result result = apply();
             LOG.log(Logger.Level.INFO, "reloaded the configuration: {0}", result);
@@ -70,20 +70,20 @@ public final class Reload {
                 throw new OperationException(Reason.CONFIGURATION, String.valueOf(e.getMessage()));
             }
             requireSharedKey(ring);
-            List<String> taken = new ArrayList<>(change.taken());
+            List<String> taken = new ArrayList<>(change.applied());
             String setting = change.config().security().keys().isEmpty() ? "security.keyFile" : "security.keys";
             if (!ring.equals(keys.ring()) && !taken.contains(setting)) {
                 taken.add(setting);
             }
             keys.apply(change.config(), ring);
-            source.taken(change.config());
+            source.onReload(change.config());
             return new Result(List.copyOf(taken), change.restart());
         }
     }
 
     /** Successive keyrings must overlap, or the agent would be cut off immediately. */
     private void requireSharedKey(Keyring ring) throws OperationException {
-        if (ring.numbers().stream().noneMatch(keys.ring().numbers()::contains)) {
+        if (ring.keyIds().stream().noneMatch(keys.ring().keyIds()::contains)) {
             throw new OperationException(
                     Reason.CUT,
                     "the new keys share none with the current ones, so the agent would be cut off: put the new key"

@@ -46,7 +46,7 @@ public final class Authority {
      * @param principal the person or team responsible for the agent
      * @param weight its voting weight; 0 for a non-voter
      */
-    public Passport issue(Request request, String principal, int weight, Duration lifetime) {
+    public Passport issue(PassportRequest request, String principal, int weight, Duration lifetime) {
         long now = clock.millis();
         Passport unsigned = new Passport(
                 request.key(),
@@ -67,7 +67,7 @@ public final class Authority {
 
     /** Returns whether the trail starts at an epoch that this authority signed, and every link in it was decided. */
     public boolean isAnchorOf(EpochTrail trail) {
-        return new CertificateCheck(signatures, hasher).refusal(trail, key.publicKey()) == null;
+        return new CertificateCheck(signatures, hasher).verify(trail, key.publicKey()) == null;
     }
 
     /** Revokes a passport and all earlier passports of the same agent. */
@@ -78,12 +78,12 @@ public final class Authority {
     }
 
     /** Returns why a passport is invalid at the current time, or null if it is valid. */
-    public Passport.@Nullable Flaw check(Passport passport) {
-        return passport.flaw(key.publicKey(), clock.millis(), signatures, hasher);
+    public Passport.@Nullable ValidationError check(Passport passport) {
+        return passport.validate(key.publicKey(), clock.millis(), signatures, hasher);
     }
 
     public boolean hasSigned(SignedEpoch epoch) {
-        return epoch.isBy(key.publicKey(), signatures, hasher);
+        return epoch.isSignedBy(key.publicKey(), signatures, hasher);
     }
 
     /**

@@ -69,7 +69,7 @@ public final class OwnPassport {
             @Nullable String error) {}
 
     /** Reloads the file if it has changed, and checks expiry. Returns the valid passport, or null if there is none. */
-    public @Nullable Passport look() {
+    public @Nullable Passport poll() {
         long nowMillis = clock.millis();
         Reading before = last;
         FileVersion version = FileVersion.of(file);
@@ -95,7 +95,7 @@ public final class OwnPassport {
     }
 
     private void validate(Passport passport, long nowMillis) {
-        Passport.Flaw flaw = passport.flaw(authority, nowMillis, signatures, hasher);
+        Passport.ValidationError flaw = passport.validate(authority, nowMillis, signatures, hasher);
         if (flaw == null && passport.key().equals(self)) {
             accept(passport);
             return;
@@ -118,7 +118,7 @@ public final class OwnPassport {
             nextWarningMillis = 0;
             LOG.log(Logger.Level.INFO, "the agent has a passport until " + time(passport.untilMillis()));
         }
-        troubles.end(Trouble.PASSPORT, file + " is valid again");
+        troubles.clear(Trouble.PASSPORT, file + " is valid again");
     }
 
     private void reject(String error, long nowMillis) {
@@ -126,7 +126,7 @@ public final class OwnPassport {
         String reason = error + "; run `murmur ca issue` on this agent's request, and install the passport there"
                 + (previous == null ? "" : ". The previous passport is valid until " + time(previous.untilMillis()));
         String known = troubles.reason(Trouble.PASSPORT);
-        troubles.begin(Trouble.PASSPORT, reason);
+        troubles.raise(Trouble.PASSPORT, reason);
         if (!known.isEmpty() && !known.equals(reason)) {
             // Only the start of a trouble is logged automatically, and this is a new reason.
             LOG.log(Logger.Level.WARNING, reason);

@@ -6,7 +6,7 @@ import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
-import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.EquivocationProof;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.security.OwnerKey;
@@ -50,11 +50,11 @@ public final class SwarmFile<T> {
             (bytes, hasher) -> bytes.length() == EpochVoter.KEY_BYTES ? bytes : null);
 
     /** An agent's request for a passport. */
-    public static final SwarmFile<Request> REQUEST = new SwarmFile<>(
+    public static final SwarmFile<PassportRequest> REQUEST = new SwarmFile<>(
             "REQUEST",
             "An agent's request for a passport. To issue one: murmur ca issue FILE",
-            Request::encode,
-            Request::read);
+            PassportRequest::encode,
+            PassportRequest::read);
 
     /** An agent's identity, signed by the authority. */
     public static final SwarmFile<Passport> PASSPORT = new SwarmFile<>(
@@ -92,11 +92,11 @@ public final class SwarmFile<T> {
             EpochTrail::read);
 
     /** Proof that a voter signed conflicting messages. */
-    public static final SwarmFile<ProvenLie> EVIDENCE = new SwarmFile<>(
+    public static final SwarmFile<EquivocationProof> EVIDENCE = new SwarmFile<>(
             "EVIDENCE",
             "A voter signed two conflicting messages. To check it: murmur verify FILE --authority authority.pub",
-            ProvenLie::encode,
-            ProvenLie::read);
+            EquivocationProof::encode,
+            EquivocationProof::read);
 
     /** Exceeds the certificate of 160 voters whose weights have changed daily for years. */
     private static final int BYTES_MAX = 128 << 20;

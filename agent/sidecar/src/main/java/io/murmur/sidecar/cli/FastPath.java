@@ -6,7 +6,7 @@ import io.murmur.sidecar.cli.admin.WarmUp;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Output;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ final class FastPath {
         String key = arguments.operands().getFirst();
         byte[] value = arguments.operands().getLast().getBytes(StandardCharsets.UTF_8);
         String version = client(arguments).put(Client.entry(key), value);
-        out.println(Documents.forPeople(key.getBytes(StandardCharsets.UTF_8)) + " written, version " + version);
+        out.println(Encodings.displayBytes(key.getBytes(StandardCharsets.UTF_8)) + " written, version " + version);
         return 0;
     }
 

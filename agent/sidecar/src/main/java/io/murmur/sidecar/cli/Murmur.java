@@ -165,7 +165,7 @@ public final class Murmur implements Runnable {
     /** Runs this process's command line and returns the exit code. */
     public static int run(String... arguments) {
         Output err = Output.to(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
-        Optional<String> undecoded = ProcessText.undecoded(arguments, System.getenv());
+        Optional<String> undecoded = ProcessText.decodingError(arguments, System.getenv());
         if (undecoded.isPresent()) {
             return failed(err, new Failure(Failure.MISUSE, undecoded.get()));
         }
@@ -189,7 +189,7 @@ public final class Murmur implements Runnable {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Failure.NO;
+            return Failure.NEGATIVE;
         }
     }
 
@@ -217,7 +217,7 @@ public final class Murmur implements Runnable {
                     case JsonException e ->
                         failed(
                                 err,
-                                new Failure(Failure.NO, "the response is not from a Murmur agent: " + e.getMessage()));
+                                new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent: " + e.getMessage()));
                     case OutputException e -> unwritable(err, e);
                     default -> throw exception;
                 })

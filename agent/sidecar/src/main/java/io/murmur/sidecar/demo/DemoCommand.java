@@ -124,7 +124,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private void prove() throws ExecutionException {
         State state = nodes.getLast().view().state();
-        Hash key = Scope.SWARM.place(bytes(KEY), new Hasher());
+        Hash key = Scope.SWARM.position(bytes(KEY), new Hasher());
         Proof proof = state.prove(key, new Hasher());
         Entry entry = state.get(key);
         if (entry == null) {
@@ -138,9 +138,9 @@ public final class DemoCommand implements Callable<Integer> {
         ProofCheck.Finding finding =
                 ProofCheck.check(Scope.SWARM, KEY, base64(proofBytes), base64(entryBytes), state.root());
         if (!finding.holds()) {
-            throw new ExecutionException(finding.words(), null);
+            throw new ExecutionException(finding.message(), null);
         }
-        print("   Proof " + finding.words() + ".");
+        print("   Proof " + finding.message() + ".");
     }
 
     /** Waits until every running agent has observed an event, and returns how long the slowest took. */

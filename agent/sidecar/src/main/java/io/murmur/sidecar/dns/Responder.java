@@ -65,7 +65,7 @@ final class Responder {
     }
 
     Map<DnsOutcome, Long> answers() {
-        return answers.now();
+        return answers.snapshot();
     }
 
     private DnsReply reply(DnsRequest request) {

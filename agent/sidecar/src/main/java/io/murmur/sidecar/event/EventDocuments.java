@@ -3,7 +3,7 @@ package io.murmur.sidecar.event;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +35,14 @@ public final class EventDocuments {
         /** Describes an event and the entry that carried it. */
         public static EventDocument of(SwarmEvent event, Entry entry, long delayNanos) {
             byte[] payload = event.payload().toArray();
-            String text = Documents.text(payload);
+            String text = Encodings.utf8OrNull(payload);
             String zone = event.audience().zone().label();
             return new EventDocument(
                     event.name(),
                     text,
-                    text == null ? Documents.base64(payload) : null,
+                    text == null ? Encodings.base64(payload) : null,
                     zone.isEmpty() ? null : zone,
-                    Documents.hex(entry.owner()),
+                    Encodings.hex(entry.owner()),
                     Version.text(entry.version()),
                     Version.millis(entry.version()),
                     delayNanos / 1_000_000);

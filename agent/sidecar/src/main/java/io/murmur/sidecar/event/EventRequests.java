@@ -3,7 +3,7 @@ package io.murmur.sidecar.event;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
-import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -42,7 +42,7 @@ final class EventRequests {
         this.entries = entries;
         this.startNanos = node.nowNanos();
         this.cooldownMillis =
-                EventRing.REST_INTERVALS * node.config().gossip().interval().nanos() / 1_000_000;
+                EventRing.HOLD_INTERVALS * node.config().gossip().interval().nanos() / 1_000_000;
     }
 
     /** Handles {@code POST /v1/events/NAME}. */
@@ -53,7 +53,7 @@ final class EventRequests {
     }
 
     /** Publishes a query. */
-    void send(ApiRequest request, Audience audience, Inquiry inquiry) throws ApiException {
+    void send(ApiRequest request, Audience audience, QueryHeader inquiry) throws ApiException {
         var _ = send(event(request, audience, inquiry), request.creation());
     }
 
@@ -61,7 +61,7 @@ final class EventRequests {
         return new String(request.key(), StandardCharsets.UTF_8);
     }
 
-    private static SwarmEvent event(ApiRequest request, Audience audience, @Nullable Inquiry inquiry)
+    private static SwarmEvent event(ApiRequest request, Audience audience, @Nullable QueryHeader inquiry)
             throws ApiException {
         String name = name(request);
         if (!SwarmEvent.isName(name)) {
@@ -80,7 +80,7 @@ final class EventRequests {
     /** Synchronised so that each event gets its own slot. */
     private synchronized Entry send(SwarmEvent event, Creation creation) throws ApiException {
         long nowMillis = node.wallMillis(node.nowNanos());
-        EventRing.Turn turn =
+        EventRing.Slot turn =
                 EventRing.next(node.view().state(), node.writer(), nowMillis, cooldownMillis, new Hasher());
         // versions run ahead of a slow or rewound wall clock, which must not extend the cooldown
         long elapsedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), startNanos)) / 1_000_000;
@@ -88,7 +88,7 @@ final class EventRequests {
         if (waitMillis > 0) {
             throw new ApiException(Problem.of(
                     ProblemKind.EVENTS,
-                    "its last " + EventRing.PLACES + " events are still spreading; retry in " + waitMillis + " ms"));
+                    "its last " + EventRing.SLOTS + " events are still spreading; retry in " + waitMillis + " ms"));
         }
         Lifetime lifetime = OwnLifetime.ofEvent(node.config());
         Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE, creation);

@@ -20,7 +20,7 @@ import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.TagRoutes;
-import io.murmur.sidecar.service.TagRule;
+import io.murmur.sidecar.service.TagMatcher;
 import io.murmur.sidecar.swarm.Counts;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
@@ -37,7 +37,7 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
         implements Feature {
     private static final Parameter NAME = Parameter.query("name", "Selects the events with this name.");
 
-    public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagRule tags) {
+    public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagMatcher tags) {
         EventRequests events = new EventRequests(node, entries);
         return new EventRoutes(events, new QueryRequests(node, events, counts, tags), tags.inbox(node), watches);
     }
@@ -46,42 +46,42 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
     public List<Route> routes() {
         return List.of(
                 Route.post("/v1/events/{name}", events::send)
-                        .does("Sends an event to the running agents. The body is the payload, up to 512 bytes.")
-                        .takes(TagRoutes.ZONE, TagRoutes.WHERE)
-                        .readsBytes()
-                        .tells(EventDocument.class)
+                        .summary("Sends an event to the running agents. The body is the payload, up to 512 bytes.")
+                        .parameters(TagRoutes.ZONE, TagRoutes.WHERE)
+                        .binaryRequestBody()
+                        .responds(EventDocument.class)
                         .writesEntries()
-                        .refuses(EVENTS),
+                        .problems(EVENTS),
                 Route.post("/v1/queries/{name}", queries::query)
-                        .does("Queries the running agents and collects their responses. The body is the payload, up to"
+                        .summary("Queries the running agents and collects their responses. The body is the payload, up to"
                                 + " 512 bytes.")
-                        .takes(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
-                        .readsBytes()
-                        .tells(QueryDocument.class)
+                        .parameters(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
+                        .binaryRequestBody()
+                        .responds(QueryDocument.class)
                         .writesEntries()
-                        .refuses(EVENTS, UNCOUNTED),
+                        .problems(EVENTS, UNCOUNTED),
                 Route.get("/v1/events", this::watch)
-                        .does("Watches the events addressed to this agent, as server-sent events.")
-                        .takes(NAME, SINCE, LAST_EVENT_ID)
-                        .tells(
+                        .summary("Watches the events addressed to this agent, as server-sent events.")
+                        .parameters(NAME, SINCE, LAST_EVENT_ID)
+                        .responds(
                                 new Event("ready", "The watch has started.", null),
                                 new Event("event", "An event has arrived.", EventDocument.class),
                                 new Event(
                                         "reset",
                                         "The requested position is no longer retained, so events may have been missed.",
                                         ResetDocument.class))
-                        .refuses(WATCHERS));
+                        .problems(WATCHERS));
     }
 
     private ApiResponse watch(ApiRequest request) {
         String name = request.text(NAME);
-        return watches.follow(request, "event", change -> document(change, name));
+        return watches.stream(request, "event", change -> document(change, name));
     }
 
     private @Nullable EventDocument document(Feed.Change change, @Nullable String name) {
         Entry entry = change.entry();
-        SwarmEvent event = entry == null || change.ended() ? null : inbox.read(entry);
-        return entry == null || event == null || event.inquiry() != null || (name != null && !name.equals(event.name()))
+        SwarmEvent event = entry == null || change.expired() ? null : inbox.read(entry);
+        return entry == null || event == null || event.query() != null || (name != null && !name.equals(event.name()))
                 ? null
                 : EventDocument.of(event, entry, change.delayNanos());
     }

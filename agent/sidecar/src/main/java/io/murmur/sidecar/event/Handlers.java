@@ -1,11 +1,11 @@
 package io.murmur.sidecar.event;
 
 import io.murmur.config.HandlerSpec;
-import io.murmur.config.Occasion;
+import io.murmur.config.HandlerTrigger;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.protocol.event.EventInbox;
-import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
@@ -65,12 +65,12 @@ public final class Handlers implements Observer, AutoCloseable {
      *
      * @param events selects the events that are addressed to this agent
      */
-    public synchronized void begin(Node started, EventInbox events) {
+    public synchronized void start(Node started, EventInbox events) {
         inbox = events;
         node = started;
-        started.patterns().follows(this::pattern);
+        started.patterns().addListener(this::pattern);
         // the agent is already running, so replay its current troubles and leader
-        List<Troubles.Report> early = List.copyOf(started.troubles().now());
+        List<Troubles.Report> early = List.copyOf(started.troubles().active());
         started.troubles().listen(this::trouble);
         early.forEach(report -> trouble(report, true));
         if (earlyElection != null) {
@@ -80,7 +80,7 @@ public final class Handlers implements Observer, AutoCloseable {
 
     /** Returns the number of runs by outcome, or an empty map if no handlers are configured. */
     public Map<HandlerOutcome, Long> runs() {
-        return configured().isEmpty() ? Map.of() : runs.now();
+        return configured().isEmpty() ? Map.of() : runs.snapshot();
     }
 
     private List<HandlerSpec> configured() {
@@ -104,24 +104,24 @@ public final class Handlers implements Observer, AutoCloseable {
 
     private void member(Event.MemberChanged changed) {
         Status before = changed.before();
-        Occasion on = before == null ? firstSeen(changed.member()) : changed(before, changed.member());
+        HandlerTrigger on = before == null ? firstSeen(changed.member()) : changed(before, changed.member());
         if (on != null) {
             trigger(Occurrence.of(on, changed.member()));
         }
     }
 
     /** Returns null for a member that was in the swarm before this agent. */
-    private @Nullable Occasion firstSeen(Member member) {
+    private @Nullable HandlerTrigger firstSeen(Member member) {
         boolean joined = readyNanos != null && System.nanoTime() - readyNanos > INITIAL_SYNC_NANOS;
-        return joined && member.status() == Status.ALIVE ? Occasion.MEMBER_JOINED : null;
+        return joined && member.status() == Status.ALIVE ? HandlerTrigger.MEMBER_JOINED : null;
     }
 
-    private static @Nullable Occasion changed(Status before, Member member) {
+    private static @Nullable HandlerTrigger changed(Status before, Member member) {
         return switch (member.status()) {
             case SUSPECT -> null;
-            case DEAD -> before == Status.DEAD ? null : Occasion.MEMBER_DEAD;
-            case LEFT -> before == Status.LEFT ? null : Occasion.MEMBER_LEFT;
-            case ALIVE -> before.live() ? null : Occasion.MEMBER_RETURNED;
+            case DEAD -> before == Status.DEAD ? null : HandlerTrigger.MEMBER_DEAD;
+            case LEFT -> before == Status.LEFT ? null : HandlerTrigger.MEMBER_LEFT;
+            case ALIVE -> before.live() ? null : HandlerTrigger.MEMBER_RETURNED;
         };
     }
 
@@ -154,14 +154,14 @@ public final class Handlers implements Observer, AutoCloseable {
         fields.put("leaderId", HexFormat.of().toHexDigits(now));
         fields.put("term", Long.toString(term));
         fields.put("leads", Boolean.toString(id == null));
-        trigger(Occurrence.of(Occasion.LEADER_CHANGED, fields));
+        trigger(Occurrence.of(HandlerTrigger.LEADER_CHANGED, fields));
     }
 
     private void trouble(Troubles.Report report, boolean raised) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("trouble", report.trouble().name().toLowerCase(Locale.ROOT));
         fields.put("reason", report.reason());
-        trigger(Occurrence.of(raised ? Occasion.TROUBLE : Occasion.TROUBLE_ENDED, fields));
+        trigger(Occurrence.of(raised ? HandlerTrigger.TROUBLE : HandlerTrigger.TROUBLE_ENDED, fields));
     }
 
     private void pattern(Pattern pattern) {
@@ -169,7 +169,7 @@ public final class Handlers implements Observer, AutoCloseable {
         fields.put("pattern", pattern.kind().word());
         fields.put("subject", pattern.subject());
         fields.put("agents", Integer.toString(pattern.agents()));
-        trigger(Occurrence.of(Occasion.PATTERN, fields));
+        trigger(Occurrence.of(HandlerTrigger.PATTERN, fields));
     }
 
     private void entry(Entry entry) {
@@ -179,24 +179,24 @@ public final class Handlers implements Observer, AutoCloseable {
         if (event == null || running == null) {
             return;
         }
-        Inquiry inquiry = event.inquiry();
+        QueryHeader inquiry = event.query();
         if (inquiry == null) {
-            trigger(new Occurrence(Occasion.EVENT, event.name(), fields(event, entry)));
-        } else if (inquiry.asks(running.self().id())) {
-            answer(running, inquiry, new Occurrence(Occasion.QUERY, event.name(), fields(event, entry)));
+            trigger(new Occurrence(HandlerTrigger.EVENT, event.name(), fields(event, entry)));
+        } else if (inquiry.selects(running.self().id())) {
+            answer(running, inquiry, new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry)));
         }
     }
 
-    private void answer(Node running, Inquiry inquiry, Occurrence query) {
+    private void answer(Node running, QueryHeader inquiry, Occurrence query) {
         if (configured().stream().anyMatch(query::matches)) {
-            trigger(query, output -> running.inquiries().answer(running, inquiry, output));
+            trigger(query, output -> running.queries().respond(running, inquiry, output));
             return;
         }
         // a built-in response may have to load classes, which must not block the event loop
         var _ = Thread.startVirtualThread(() -> {
             String answer = builtIn.respond(query.name());
             if (answer != null) {
-                running.inquiries().answer(running, inquiry, answer.getBytes(StandardCharsets.UTF_8));
+                running.queries().respond(running, inquiry, answer.getBytes(StandardCharsets.UTF_8));
             }
         });
     }

@@ -3,7 +3,7 @@ package io.murmur.sidecar.event;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.murmur.config.HandlerSpec;
-import io.murmur.config.Occasion;
+import io.murmur.config.HandlerTrigger;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.transport.Addresses;
 import java.io.IOException;
@@ -20,18 +20,18 @@ import java.util.Map;
  * @param name the name of the event or query; otherwise empty
  * @param fields in output order
  */
-record Occurrence(Occasion on, String name, Map<String, String> fields) {
+record Occurrence(HandlerTrigger on, String name, Map<String, String> fields) {
     /** The user-supplied field. It may be long and contain any character, so it is not exported as a variable. */
     static final String PAYLOAD = "payload";
 
     private static final String PREFIX = "MURMUR_";
 
-    static Occurrence of(Occasion on, Map<String, String> fields) {
+    static Occurrence of(HandlerTrigger on, Map<String, String> fields) {
         return new Occurrence(on, "", fields);
     }
 
     /** Describes a membership change. */
-    static Occurrence of(Occasion on, Member member) {
+    static Occurrence of(HandlerTrigger on, Member member) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("member", member.name());
         fields.put("memberId", HexFormat.of().toHexDigits(member.id()));

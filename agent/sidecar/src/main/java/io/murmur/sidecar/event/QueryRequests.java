@@ -1,19 +1,19 @@
 package io.murmur.sidecar.event;
 
 import io.murmur.protocol.event.Audience;
-import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
 import io.murmur.sidecar.event.EventDocuments.ReplyDocument;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.node.Inquiries;
-import io.murmur.sidecar.node.Inquiries.Answer;
+import io.murmur.sidecar.node.OpenQueries;
+import io.murmur.sidecar.node.OpenQueries.MemberResponse;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.TagRoutes;
 import io.murmur.sidecar.swarm.Counts;
@@ -55,14 +55,14 @@ final class QueryRequests {
         List<Member> known = known(audience);
         int live = node.config().hierarchical() ? counts.count(null).live() : known.size();
         int oneOf = Math.max(1, Math.ceilDiv(live, RESPONDERS_MAX));
-        Inquiry inquiry = new Inquiry(node.self().address(), random.nextLong(), withinMillis, oneOf);
+        QueryHeader inquiry = new QueryHeader(node.self().address(), random.nextLong(), withinMillis, oneOf);
         List<Member> asked =
-                known.stream().filter(member -> inquiry.asks(member.id())).toList();
+                known.stream().filter(member -> inquiry.selects(member.id())).toList();
         // members of other groups are unknown here, so the number of responses may be too
         Integer expected = !node.config().hierarchical()
                 ? Integer.valueOf(asked.size())
                 : audience.equals(Audience.ALL) && oneOf == 1 ? Integer.valueOf(live) : null;
-        try (Inquiries.Gathering gathering = gather(inquiry, expected)) {
+        try (OpenQueries.ResponseCollector gathering = gather(inquiry, expected)) {
             events.send(request, audience, inquiry);
             return ApiResponse.json(200, document(EventRequests.name(request), expected, gathering.await(node, asked)));
         } catch (InterruptedException e) {
@@ -71,9 +71,9 @@ final class QueryRequests {
         }
     }
 
-    private Inquiries.Gathering gather(Inquiry inquiry, @Nullable Integer asked) throws ApiException {
+    private OpenQueries.ResponseCollector gather(QueryHeader inquiry, @Nullable Integer asked) throws ApiException {
         try {
-            return node.inquiries().gather(inquiry, asked == null ? Integer.MAX_VALUE : asked);
+            return node.queries().collect(inquiry, asked == null ? Integer.MAX_VALUE : asked);
         } catch (IllegalStateException e) {
             throw new ApiException(Problem.of(ProblemKind.EVENTS, String.valueOf(e.getMessage())));
         }
@@ -90,7 +90,7 @@ final class QueryRequests {
         return known;
     }
 
-    private QueryDocument document(String name, @Nullable Integer asked, List<Answer> answers) {
+    private QueryDocument document(String name, @Nullable Integer asked, List<MemberResponse> answers) {
         List<ReplyDocument> replies = answers.stream()
                 .map(this::reply)
                 .sorted(Comparator.comparing((ReplyDocument reply) -> String.valueOf(reply.agent()))
@@ -99,15 +99,15 @@ final class QueryRequests {
         return new QueryDocument(name, asked, replies.size(), replies);
     }
 
-    private ReplyDocument reply(Answer answer) {
+    private ReplyDocument reply(MemberResponse answer) {
         Member member = node.view().roster().find(answer.from());
         byte[] bytes = answer.text().toArray();
-        String text = Documents.text(bytes);
+        String text = Encodings.utf8OrNull(bytes);
         return new ReplyDocument(
                 member == null ? null : member.name(),
-                Documents.hex(answer.from()),
+                Encodings.hex(answer.from()),
                 text,
-                text == null ? Documents.base64(bytes) : null,
+                text == null ? Encodings.base64(bytes) : null,
                 answer.afterNanos() / 1_000_000);
     }
 }

@@ -35,7 +35,7 @@ public final class Troubles {
     }
 
     /** Raises a trouble. If it is already active, only its reason is updated. */
-    public void begin(Trouble trouble, String reason) {
+    public void raise(Trouble trouble, String reason) {
         boolean raised;
         synchronized (active) {
             raised = active.put(trouble, new Report(trouble, reason)) == null;
@@ -47,7 +47,7 @@ public final class Troubles {
     }
 
     /** Clears a trouble and logs the message. Does nothing if the trouble is not active. */
-    public void end(Trouble trouble, String message) {
+    public void clear(Trouble trouble, String message) {
         boolean cleared;
         synchronized (active) {
             cleared = active.remove(trouble) != null;
@@ -67,7 +67,7 @@ public final class Troubles {
     }
 
     /** Returns the active troubles, in the order of {@link Trouble}. */
-    public Collection<Report> now() {
+    public Collection<Report> active() {
         synchronized (active) {
             return List.copyOf(active.values());
         }
@@ -75,6 +75,6 @@ public final class Troubles {
 
     /** Returns whether the agent can serve its application despite its active troubles. */
     public boolean ready() {
-        return now().stream().allMatch(report -> report.trouble().ready());
+        return active().stream().allMatch(report -> report.trouble().ready());
     }
 }

@@ -88,7 +88,7 @@ public final class ApiRequest {
             return;
         }
         throw new ApiException(
-                caller.role() == AccessRole.ANYBODY
+                caller.role() == AccessRole.ANONYMOUS
                         ? TokenAuthenticator.unauthorised(header(HttpHeaderNames.AUTHORIZATION))
                         : Problem.of(
                                 ProblemKind.ROLE,
@@ -106,7 +106,7 @@ public final class ApiRequest {
     }
 
     public byte[] body() {
-        assert route == null || route.reads() != null
+        assert route == null || route.requestBody() != null
                 : route.path() + " must declare its body with reads or readsBytes";
         return body;
     }

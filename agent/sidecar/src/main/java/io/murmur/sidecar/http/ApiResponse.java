@@ -55,10 +55,10 @@ public final class ApiResponse {
     }
 
     static ApiResponse redirect(String address) {
-        return new ApiResponse(302, "", new byte[0], null).with("Location", address);
+        return new ApiResponse(302, "", new byte[0], null).withHeader("Location", address);
     }
 
-    public static ApiResponse nothing() {
+    public static ApiResponse noContent() {
         return new ApiResponse(204, "", new byte[0], null);
     }
 
@@ -78,11 +78,11 @@ public final class ApiResponse {
     public static ApiResponse problem(Problem problem) {
         ApiResponse response = new ApiResponse(problem.status(), PROBLEM, Json.bytes(problem), null);
         if (problem.status() == 401 || problem.type().equals(ProblemKind.ROLE.type())) {
-            return response.with("WWW-Authenticate", TokenAuthenticator.challenge(problem));
+            return response.withHeader("WWW-Authenticate", TokenAuthenticator.challenge(problem));
         }
         return switch (problem.status()) {
-            case 415 -> response.with("Accept-Encoding", "identity");
-            case 429 -> response.with("Retry-After", "1");
+            case 415 -> response.withHeader("Accept-Encoding", "identity");
+            case 429 -> response.withHeader("Retry-After", "1");
             default -> response;
         };
     }
@@ -104,7 +104,7 @@ public final class ApiResponse {
         return this;
     }
 
-    public ApiResponse with(String name, String value) {
+    public ApiResponse withHeader(String name, String value) {
         headers.put(name, value);
         return this;
     }

@@ -50,7 +50,7 @@ record AuditRecord(
     static void add(@Nullable AuditLog log, Channel connection, ApiRequest request, ApiResponse response) {
         if (log != null
                 && MUTATING.contains(request.method())
-                && request.caller().role() != AccessRole.ANYBODY) {
+                && request.caller().role() != AccessRole.ANONYMOUS) {
             log.add(Json.text(of(connection, request, response)));
         }
     }

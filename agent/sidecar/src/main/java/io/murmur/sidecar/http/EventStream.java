@@ -24,7 +24,7 @@ public final class EventStream {
     }
 
     /** Starts the heartbeat, and runs {@code onClose} when the connection closes. */
-    public void begin(long heartbeatNanos, Runnable onClose) {
+    public void start(long heartbeatNanos, Runnable onClose) {
         var heartbeat = channel.eventLoop()
                 .scheduleAtFixedRate(this::heartbeat, heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
         var _ = channel.closeFuture().addListener(closed -> {
@@ -46,11 +46,11 @@ public final class EventStream {
         };
     }
 
-    public boolean takes() {
+    public boolean isWritable() {
         return channel.isActive() && channel.isWritable();
     }
 
-    public void say(String event, String id, String data) {
+    public void send(String event, String id, String data) {
         idle = false;
         write("event: " + event + "\nid: " + id + "\ndata: " + data + "\n\n");
     }

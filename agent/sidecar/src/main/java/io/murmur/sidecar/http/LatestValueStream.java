@@ -57,7 +57,7 @@ public final class LatestValueStream implements ChangeStream {
             LatestValueStream values = new LatestValueStream(stream, event, source);
             Runnable listener = stream.coalescing(values::drain);
             subscribe.accept(listener);
-            stream.begin(heartbeatNanos, () -> {
+            stream.start(heartbeatNanos, () -> {
                 unsubscribe.accept(listener);
                 values.cancelRefresh();
             });
@@ -68,13 +68,13 @@ public final class LatestValueStream implements ChangeStream {
 
     @Override
     public void drain() {
-        Snapshot snapshot = stream.takes() ? source.get() : null;
+        Snapshot snapshot = stream.isWritable() ? source.get() : null;
         if (snapshot == null) {
             return;
         }
         if (!snapshot.key().equals(lastKey)) {
             lastKey = snapshot.key();
-            stream.say(event, Long.toString(nextId++), Json.text(snapshot.document()));
+            stream.send(event, Long.toString(nextId++), Json.text(snapshot.document()));
             stream.flush();
         }
         cancelRefresh();

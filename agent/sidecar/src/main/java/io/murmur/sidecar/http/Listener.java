@@ -100,7 +100,7 @@ final class Listener implements AutoCloseable {
         RequestAssembler assembler = new RequestAssembler(
                 server.bodyBytesMax(),
                 server.bodies(),
-                head -> access.caller(head.headers()).role() == AccessRole.ANYBODY);
+                head -> access.caller(head.headers()).role() == AccessRole.ANONYMOUS);
         if (access.certificate() != null) {
             connection.addLast(new OptionalSslHandler(access.certificate().context()));
         }

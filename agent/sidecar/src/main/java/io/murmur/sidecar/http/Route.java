@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param method the HTTP method; GET also serves HEAD
  * @param path the path template; a name in braces matches any text, including slashes
  * @param role the minimum role of a caller
- * @param does a one-sentence summary
+ * @param summary a one-sentence summary
  * @param parameters the allowed parameters; a request with any other is rejected
- * @param reads the type of the JSON request body, or {@code byte[]} for a raw body; null if the body is ignored
+ * @param requestBody the type of the JSON request body, or {@code byte[]} for a raw body; null if the body is ignored
  * @param responses the successful responses
  * @param events the events of a watch
  * @param problems the possible errors, in addition to those common to all routes
@@ -26,9 +26,9 @@ public record Route(
         String method,
         String path,
         AccessRole role,
-        String does,
+        String summary,
         List<Parameter> parameters,
-        @Nullable Class<?> reads,
+        @Nullable Class<?> requestBody,
         List<Response> responses,
         List<Event> events,
         Set<ProblemKind> problems,
@@ -80,73 +80,73 @@ public record Route(
     }
 
     /** Sets the minimum role, which defaults to read for GET and to write otherwise. */
-    public Route needs(AccessRole other) {
-        return new Route(method, path, other, does, parameters, reads, responses, events, problems, handler);
+    public Route role(AccessRole other) {
+        return new Route(method, path, other, summary, parameters, requestBody, responses, events, problems, handler);
     }
 
     /** Sets the summary. */
-    public Route does(String text) {
-        return new Route(method, path, role, text, parameters, reads, responses, events, problems, handler);
+    public Route summary(String text) {
+        return new Route(method, path, role, text, parameters, requestBody, responses, events, problems, handler);
     }
 
     /** Sets the allowed parameters. */
-    public Route takes(Parameter... these) {
-        return new Route(method, path, role, does, List.of(these), reads, responses, events, problems, handler);
+    public Route parameters(Parameter... these) {
+        return new Route(method, path, role, summary, List.of(these), requestBody, responses, events, problems, handler);
     }
 
     /** Declares a JSON request body. */
-    public Route reads(Class<?> document) {
-        return new Route(method, path, role, does, parameters, document, responses, events, problems, handler);
+    public Route requestBody(Class<?> document) {
+        return new Route(method, path, role, summary, parameters, document, responses, events, problems, handler);
     }
 
     /** Declares a raw request body. */
-    public Route readsBytes() {
-        return reads(byte[].class);
+    public Route binaryRequestBody() {
+        return requestBody(byte[].class);
     }
 
     /** Adds a 200 response with a JSON document. */
-    public Route tells(Class<?> document) {
-        return tells(200, "application/json", document);
+    public Route responds(Class<?> document) {
+        return responds(200, "application/json", document);
     }
 
     /** Adds a response with any status and media type. */
-    public Route tells(int status, String type, @Nullable Class<?> document) {
-        return tells(new Response(status, type, document, false));
+    public Route responds(int status, String type, @Nullable Class<?> document) {
+        return responds(new Response(status, type, document, false));
     }
 
     /** Adds a 200 response with an array of JSON documents. */
-    public Route tellsListOf(Class<?> document) {
-        return tells(new Response(200, "application/json", document, true));
+    public Route respondsWithListOf(Class<?> document) {
+        return responds(new Response(200, "application/json", document, true));
     }
 
-    private Route tells(Response added) {
+    private Route responds(Response added) {
         List<Response> all = new ArrayList<>(responses);
         all.add(added);
-        return new Route(method, path, role, does, parameters, reads, List.copyOf(all), events, problems, handler);
+        return new Route(method, path, role, summary, parameters, requestBody, List.copyOf(all), events, problems, handler);
     }
 
     /** Adds a 200 response that streams these events. */
-    public Route tells(Event... these) {
-        return new Route(method, path, role, does, parameters, reads, responses, List.of(these), problems, handler)
-                .tells(200, "text/event-stream", null);
+    public Route responds(Event... these) {
+        return new Route(method, path, role, summary, parameters, requestBody, responses, List.of(these), problems, handler)
+                .responds(200, "text/event-stream", null);
     }
 
     /** Adds the problems that any write of an entry can cause. */
     public Route writesEntries() {
-        return refuses(ProblemKind.WRITING);
+        return problems(ProblemKind.WRITING);
     }
 
     /** Adds possible problems. */
-    public Route refuses(ProblemKind... these) {
+    public Route problems(ProblemKind... these) {
         Set<ProblemKind> all = EnumSet.copyOf(List.of(these));
         all.addAll(problems);
         return new Route(
                 method,
                 path,
                 role,
-                does,
+                summary,
                 parameters,
-                reads,
+                requestBody,
                 responses,
                 events,
                 Collections.unmodifiableSet(all),

@@ -59,11 +59,11 @@ final class RouteTable {
             throw new ApiException(Problem.notFound("no such path: " + path));
         }
         if (request.method().equals("OPTIONS")) {
-            return ApiResponse.nothing().with("Allow", methods(found));
+            return ApiResponse.noContent().withHeader("Allow", methods(found));
         }
         String allowed = methods(found);
         Problem problem = Problem.of(ProblemKind.METHOD, "use one of " + allowed);
-        return ApiResponse.problem(problem).with("Allow", allowed);
+        return ApiResponse.problem(problem).withHeader("Allow", allowed);
     }
 
     private static ApiResponse handle(Route route, ApiRequest request) throws ApiException {

@@ -73,7 +73,7 @@ public final class Servers implements AutoCloseable {
             // DNS rebinding cannot reach a Unix socket, so any host name is allowed
             RequestGuard guard = new RequestGuard(config.bodyMax().intBytes(), true, List::of);
             socket = SocketServer.start(
-                    Path.of(config.socket()), config.socketUsers(), context(table, guard, access.forUnixSocket()));
+                    Path.of(config.socket()), config.socketPermissions(), context(table, guard, access.forUnixSocket()));
         }
     }
 
@@ -123,7 +123,7 @@ public final class Servers implements AutoCloseable {
      * Reloads changed token and certificate files, and closes all watches if the tokens changed. Call it periodically
      * from one thread.
      */
-    public void look() {
+    public void poll() {
         if (access.poll()) {
             watchers.closeAll();
         }

@@ -64,11 +64,11 @@ final class SwarmPage {
             }
             String type = TYPES.getOrDefault(name.substring(name.indexOf('.') + 1), "");
             return ApiResponse.file(type, in.readAllBytes())
-                    .with("Content-Security-Policy", POLICY)
-                    .with("X-Content-Type-Options", "nosniff")
-                    .with("Referrer-Policy", "no-referrer")
-                    .with("Cross-Origin-Opener-Policy", "same-origin")
-                    .with("Cross-Origin-Resource-Policy", "same-origin");
+                    .withHeader("Content-Security-Policy", POLICY)
+                    .withHeader("X-Content-Type-Options", "nosniff")
+                    .withHeader("Referrer-Policy", "no-referrer")
+                    .withHeader("Cross-Origin-Opener-Policy", "same-origin")
+                    .withHeader("Cross-Origin-Resource-Policy", "same-origin");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

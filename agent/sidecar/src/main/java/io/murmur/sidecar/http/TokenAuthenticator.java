@@ -51,9 +51,9 @@ final class TokenAuthenticator {
     boolean poll() {
         String error = tokens.poll();
         if (error.isEmpty()) {
-            troubles.end(Trouble.TOKENS, "the token file " + file + " is valid again");
+            troubles.clear(Trouble.TOKENS, "the token file " + file + " is valid again");
         } else {
-            troubles.begin(Trouble.TOKENS, error + ". The API accepts the previous tokens until this is fixed");
+            troubles.raise(Trouble.TOKENS, error + ". The API accepts the previous tokens until this is fixed");
         }
         Tokens before = known;
         known = tokens.current();

@@ -20,7 +20,7 @@ record Tracing(@Nullable Request request) {
         RequestSignals signals = server.signals();
         return signals == null
                 ? NONE
-                : new Tracing(signals.begin(
+                : new Tracing(signals.start(
                         request.method().name(),
                         target.path(),
                         target.query(),

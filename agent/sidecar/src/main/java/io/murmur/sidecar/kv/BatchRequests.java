@@ -5,8 +5,8 @@ import static io.murmur.sidecar.http.Parameter.SCOPE;
 import static io.murmur.sidecar.http.Parameter.WRITERS;
 
 import io.murmur.protocol.agent.EntryDraft;
-import io.murmur.protocol.agent.JointOutcome;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.agent.BatchOutcome;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -47,17 +47,17 @@ final class BatchRequests {
     List<Route> routes() {
         return List.of(
                 Route.post("/v1/entries", this::write)
-                        .does("Writes and deletes up to 128 entries atomically.")
-                        .reads(ChangesDocument.class)
-                        .tells(WrittenDocument.class)
+                        .summary("Writes and deletes up to 128 entries atomically.")
+                        .requestBody(ChangesDocument.class)
+                        .responds(WrittenDocument.class)
                         .writesEntries()
-                        .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
+                        .problems(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
                 Route.delete("/v1/entries", this::delete)
-                        .does("Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
-                        .takes(SCOPE, WRITERS, PREFIX)
-                        .tells(DeletedDocument.class)
+                        .summary("Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
+                        .parameters(SCOPE, WRITERS, PREFIX)
+                        .responds(DeletedDocument.class)
                         .writesEntries()
-                        .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
+                        .problems(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
     }
 
     private ApiResponse write(ApiRequest request) throws ApiException {
@@ -69,9 +69,9 @@ final class BatchRequests {
     }
 
     private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
-        return switch (Entries.patiently(node.write(drafts, request.creation()))) {
-            case JointOutcome.Written(List<Entry> applied) -> applied;
-            case JointOutcome.Refused(Refusal reason, int draft) ->
+        return switch (Entries.await(node.write(drafts, request.creation()))) {
+            case BatchOutcome.Written(List<Entry> applied) -> applied;
+            case BatchOutcome.Rejected(WriteRejection reason, int draft) ->
                 throw new ApiException(
                         drafts.size() > 1 ? entries.problemFor(reason).forChange(draft) : entries.problemFor(reason));
         };
@@ -89,7 +89,7 @@ final class BatchRequests {
             byte[] key = entry.keyBytes();
             if (drafts.size() <= DELETED_MAX
                     && prefixes.matches(key)
-                    && view.isShown(entry)
+                    && view.isVisible(entry)
                     && !Entries.isReserved(entry)) {
                 EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Deletion(), scope);
                 drafts.add(new GuardedDraft(draft, Condition.NONE));

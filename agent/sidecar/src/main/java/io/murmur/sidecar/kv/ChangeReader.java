@@ -95,7 +95,7 @@ final class ChangeReader {
             throw new ApiException(Problem.badRequest("either a value or \"delete\": true is required"));
         }
         Lifetime lifetime = lifetime(change, scope);
-        if (deletes && lifetime.ends()) {
+        if (deletes && lifetime.expires()) {
             throw new ApiException(Problem.badRequest("a deletion cannot have a ttl or lifetime"));
         }
         EntryDraft.Content content =

@@ -7,7 +7,7 @@ import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.gossip.Convergence;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Proof;
@@ -20,7 +20,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
@@ -30,7 +30,7 @@ import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.node.Unsaved;
+import io.murmur.sidecar.node.NotPersistedException;
 import io.murmur.sidecar.node.View;
 import java.time.Duration;
 import java.util.Arrays;
@@ -77,7 +77,7 @@ public final class Entries {
     public Entry get(View view, byte[] key, Scope scope) throws ApiException {
         Entry entry = view.find(scope, keyHash(key, scope));
         if (entry == null) {
-            throw new ApiException(Problem.notFound("no entry of scope " + Documents.lower(scope) + " has this key"));
+            throw new ApiException(Problem.notFound("no entry of scope " + Encodings.lower(scope) + " has this key"));
         }
         return entry;
     }
@@ -91,11 +91,11 @@ public final class Entries {
             throws ApiException {
         keyHash(key, scope);
         if (value.length > limits.valueBytesMax()) {
-            return awaitEntry(node.refer(key, value, scope, lifetime, condition, creation));
+            return awaitEntry(node.putLarge(key, value, scope, lifetime, condition, creation));
         }
         EntryDraft.Value inline = new EntryDraft.Value(Bytes.of(value));
         return awaitEntry(
-                lifetime.ends()
+                lifetime.expires()
                         ? node.write(new EntryDraft(Bytes.of(key), inline, scope, lifetime), condition, creation)
                         : node.put(key, value, scope, condition, creation));
     }
@@ -106,7 +106,7 @@ public final class Entries {
             return entry.value();
         }
         CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
-        Bytes bytes = patiently(fetching);
+        Bytes bytes = await(fetching);
         if (bytes == null) {
             throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, "no agent that has it responded; retry later"));
         }
@@ -123,7 +123,7 @@ public final class Entries {
         if (copies == 1) {
             return;
         }
-        int known = patiently(node.copies(entry, copies, within.toNanos()), within.toSeconds() + TIMEOUT_SECONDS);
+        int known = await(node.awaitCopies(entry, copies, within.toNanos()), within.toSeconds() + TIMEOUT_SECONDS);
         if (known < copies) {
             throw new ApiException(Problem.copies(known, copies));
         }
@@ -135,7 +135,7 @@ public final class Entries {
         PriorityQueue<Entry> smallest = new PriorityQueue<>(byKey.reversed());
         View view = node.view();
         view.of(scope).forEach(scope, entry -> {
-            if (view.isShown(entry)
+            if (view.isVisible(entry)
                     && (!prefixes.isUnfiltered() || !isReserved(entry))
                     && matches(entry.keyBytes(), prefixes, after)) {
                 smallest.add(entry);
@@ -161,7 +161,7 @@ public final class Entries {
     private int pageLength(Entry[] found, int max) {
         long bytes = 0;
         for (int i = 0; i < Math.min(found.length, max); i++) {
-            bytes += found[i].heldLength();
+            bytes += found[i].accountedLength();
             if (i > 0 && bytes > pageBytesMax) {
                 return i;
             }
@@ -187,7 +187,7 @@ public final class Entries {
     ProofDocument proof(byte[] key, Scope scope, Scope under) throws ApiException {
         if (scope == Scope.AGENT || !scope.reaches(under)) {
             throw new ApiException(
-                    Problem.badRequest("this root does not cover keys of scope " + Documents.lower(scope)));
+                    Problem.badRequest("this root does not cover keys of scope " + Encodings.lower(scope)));
         }
         Hash keyHash = keyHash(key, scope);
         View view = node.view();
@@ -195,12 +195,12 @@ public final class Entries {
         Hash root = state.root(under, new Hasher());
         ProofDocument proof = proofs.get(new ProofKey(root, keyHash), _ -> prove(state, key, scope, under));
         Entry held = state.get(keyHash);
-        return held != null && view.ends().hide(held) ? proof.asExpired() : proof;
+        return held != null && view.ends().isExpired(held) ? proof.asExpired() : proof;
     }
 
     public static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
         Hasher hasher = new Hasher();
-        Hash keyHash = scope.place(key, hasher);
+        Hash keyHash = scope.position(key, hasher);
         Proof proof = state.prove(keyHash, under, hasher);
         byte[] proofBytes = new byte[proof.encodedLength()];
         proof.encode(proofBytes, 0);
@@ -211,14 +211,14 @@ public final class Entries {
         }
         return new ProofDocument(
                 entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present",
-                Documents.base64(key),
-                Documents.lower(scope),
+                Encodings.base64(key),
+                Encodings.lower(scope),
                 keyHash.hex(),
                 under == Scope.SWARM ? "swarm" : "state",
                 state.root(under, hasher).hex(),
-                Documents.base64(proofBytes),
+                Encodings.base64(proofBytes),
                 proofBytes.length,
-                entry == null ? null : Documents.base64(entryBytes),
+                entry == null ? null : Encodings.base64(entryBytes),
                 entry == null ? null : EntryDocument.of(entry),
                 null);
     }
@@ -235,7 +235,7 @@ public final class Entries {
             throw new ApiException(Problem.badRequest("keys of scope agent are not replicated"));
         }
         CompletableFuture<Convergence.@Nullable Estimate> pending = node.convergence(keyHash(key, scope));
-        Convergence.Estimate estimate = patiently(pending);
+        Convergence.Estimate estimate = await(pending);
         if (estimate == null) {
             throw new ApiException(Problem.notFound("there is no convergence estimate for this key"));
         }
@@ -244,15 +244,15 @@ public final class Entries {
 
     private Hash keyHash(byte[] key, Scope scope) throws ApiException {
         if (key.length == 0 || key.length > limits.keyBytesMax()) {
-            throw new ApiException(problemFor(Refusal.KEY_SIZE));
+            throw new ApiException(problemFor(WriteRejection.KEY_SIZE));
         }
-        return scope.place(key, new Hasher());
+        return scope.position(key, new Hasher());
     }
 
     private Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
-        return switch (patiently(writing)) {
+        return switch (await(writing)) {
             case Outcome.Written(Entry entry) -> entry;
-            case Outcome.Refused(Refusal reason) -> throw new ApiException(problemFor(reason));
+            case Outcome.Rejected(WriteRejection reason) -> throw new ApiException(problemFor(reason));
         };
     }
 
@@ -260,27 +260,27 @@ public final class Entries {
      * Waits for a write of an internal entry, and throws if it is rejected. A null outcome means that no write was
      * needed.
      */
-    public void made(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
-        if (patiently(writing) instanceof Outcome.Refused(Refusal reason)) {
+    public void awaitWrite(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
+        if (await(writing) instanceof Outcome.Rejected(WriteRejection reason)) {
             throw new ApiException(problemFor(reason));
         }
     }
 
     /** Waits up to five seconds for a result from the agent, and maps a failure or timeout to a problem. */
-    public static <T extends @Nullable Object> T patiently(CompletableFuture<T> future) throws ApiException {
-        return patiently(future, TIMEOUT_SECONDS);
+    public static <T extends @Nullable Object> T await(CompletableFuture<T> future) throws ApiException {
+        return await(future, TIMEOUT_SECONDS);
     }
 
-    private static <T extends @Nullable Object> T patiently(CompletableFuture<T> future, long seconds)
+    private static <T extends @Nullable Object> T await(CompletableFuture<T> future, long seconds)
             throws ApiException {
         try {
             return future.get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             if (e.getCause() instanceof Condition.Unmet unmet) {
-                Problem problem = Preconditions.unmet(unmet.held());
-                throw new ApiException(unmet.isOneOfSeveral() ? problem.forChange(unmet.draft()) : problem);
+                Problem problem = Preconditions.unmet(unmet.current());
+                throw new ApiException(unmet.isInBatch() ? problem.forChange(unmet.draft()) : problem);
             }
-            if (e.getCause() instanceof Unsaved unsaved) {
+            if (e.getCause() instanceof NotPersistedException unsaved) {
                 String detail = String.valueOf(unsaved.getMessage());
                 throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, detail));
             }
@@ -291,7 +291,7 @@ public final class Entries {
         }
     }
 
-    Problem problemFor(Refusal reason) {
+    Problem problemFor(WriteRejection reason) {
         return switch (reason) {
             case KEY_SIZE ->
                 Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
@@ -301,12 +301,12 @@ public final class Entries {
             case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
             case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
             case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));
-            case IDENTITY -> silent();
+            case IDENTITY -> duplicateIdentity();
         };
     }
 
     /** Returns the problem of an agent that is silent because of a duplicate identity, and so cannot spread writes. */
-    public static Problem silent() {
+    public static Problem duplicateIdentity() {
         return Problem.of(
                 ProblemKind.IDENTITY,
                 "the other agent started first, so this one is silent; stop one of them, or start it once with --new-identity");

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.kv;
 
-import static io.murmur.sidecar.http.Documents.BASE64;
-import static io.murmur.sidecar.http.Documents.base64;
-import static io.murmur.sidecar.http.Documents.displayText;
-import static io.murmur.sidecar.http.Documents.hex;
-import static io.murmur.sidecar.http.Documents.lower;
-import static io.murmur.sidecar.http.Documents.text;
+import static io.murmur.sidecar.http.Encodings.BASE64;
+import static io.murmur.sidecar.http.Encodings.base64;
+import static io.murmur.sidecar.http.Encodings.displayText;
+import static io.murmur.sidecar.http.Encodings.hex;
+import static io.murmur.sidecar.http.Encodings.lower;
+import static io.murmur.sidecar.http.Encodings.utf8OrNull;
 
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
@@ -62,16 +62,16 @@ public final class EntryDocuments {
             @Nullable Long endsMillis,
             @Nullable String lifetime) {
         static EntryDocument of(Entry entry) {
-            return of(entry, KeyEnds.NONE);
+            return of(entry, ExpiryIndex.NONE);
         }
 
-        public static EntryDocument of(Entry entry, KeyEnds ends) {
-            String key = text(entry.keyBytes());
+        public static EntryDocument of(Entry entry, ExpiryIndex ends) {
+            String key = utf8OrNull(entry.keyBytes());
             boolean inline = entry.kind() == Kind.INLINE;
             boolean reference = entry.kind() == Kind.REFERENCE;
-            String value = inline ? text(entry.value()) : null;
+            String value = inline ? utf8OrNull(entry.value()) : null;
             OwnedName owned = OwnedName.read(entry.keyBytes());
-            String name = owned == null ? null : text(owned.name());
+            String name = owned == null ? null : utf8OrNull(owned.name());
             return new EntryDocument(
                     key,
                     key == null ? base64(entry.keyBytes()) : null,
@@ -90,8 +90,8 @@ public final class EntryDocuments {
                             : owned.writers().stream().map(Writer::hex).toList(),
                     name,
                     owned != null && name == null ? base64(owned.name()) : null,
-                    ends.endMillis(entry) == 0 ? null : ends.endMillis(entry),
-                    ends.isAsOwner(entry) ? "owner" : null);
+                    ends.expiryMillis(entry) == 0 ? null : ends.expiryMillis(entry),
+                    ends.expiresWithOwner(entry) ? "owner" : null);
         }
 
         /** Returns this entry as a tombstone, which is how a watch reports its expiry. */

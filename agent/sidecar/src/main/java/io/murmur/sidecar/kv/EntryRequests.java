@@ -30,7 +30,7 @@ final class EntryRequests {
                 : request.accepts("application/octet-stream")
                         ? ApiResponse.bytes(entries.value(entry))
                         : ApiResponse.json(200, entries.document(entry));
-        return response.with("ETag", Preconditions.tag(entry));
+        return response.withHeader("ETag", Preconditions.tag(entry));
     }
 
     ApiResponse put(ApiRequest request) throws ApiException {
@@ -43,7 +43,7 @@ final class EntryRequests {
                 Preconditions.of(request),
                 request.creation());
         ApiResponse response =
-                ApiResponse.json(200, entries.document(written)).with("ETag", Preconditions.tag(written));
+                ApiResponse.json(200, entries.document(written)).withHeader("ETag", Preconditions.tag(written));
         return awaitCopies(written, replication, response);
     }
 

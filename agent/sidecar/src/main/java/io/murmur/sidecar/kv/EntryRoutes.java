@@ -50,45 +50,45 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
         EntryRequests keyed = new EntryRequests(node, entries, keys);
         return List.of(
                 Route.get("/v1/entries", this::list)
-                        .does(
+                        .summary(
                                 "Lists entries in key order. The agents' internal entries are included only with `prefix` or `writers`.")
-                        .takes(SCOPE, WRITERS, PREFIX, LIMIT, AFTER)
-                        .tells(EntriesDocument.class)
-                        .refuses(NOT_FOUND),
+                        .parameters(SCOPE, WRITERS, PREFIX, LIMIT, AFTER)
+                        .responds(EntriesDocument.class)
+                        .problems(NOT_FOUND),
                 Route.get("/v1/entries/{key}", keyed::read)
-                        .does("Reads an entry, or only its value with `Accept: application/octet-stream`.")
-                        .takes(SCOPE, WRITERS, IF_MATCH, IF_NONE_MATCH)
-                        .tells(EntryDocument.class)
-                        .tells(200, "application/octet-stream", null)
-                        .tells(304, "", null)
-                        .refuses(KEY_SIZE, NOT_FOUND, PRECONDITION, ELSEWHERE, NOT_RUNNING),
+                        .summary("Reads an entry, or only its value with `Accept: application/octet-stream`.")
+                        .parameters(SCOPE, WRITERS, IF_MATCH, IF_NONE_MATCH)
+                        .responds(EntryDocument.class)
+                        .responds(200, "application/octet-stream", null)
+                        .responds(304, "", null)
+                        .problems(KEY_SIZE, NOT_FOUND, PRECONDITION, ELSEWHERE, NOT_RUNNING),
                 Route.put("/v1/entries/{key}", keyed::put)
-                        .does("Writes the body as the value of a key.")
-                        .readsBytes()
-                        .takes(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
-                        .tells(EntryDocument.class)
+                        .summary("Writes the body as the value of a key.")
+                        .binaryRequestBody()
+                        .parameters(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
+                        .responds(EntryDocument.class)
                         .writesEntries()
-                        .refuses(NOT_FOUND, KEY_OWNER, RESERVED),
+                        .problems(NOT_FOUND, KEY_OWNER, RESERVED),
                 Route.delete("/v1/entries/{key}", keyed::delete)
-                        .does("Deletes an entry.")
-                        .takes(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
-                        .tells(EntryDocument.class)
+                        .summary("Deletes an entry.")
+                        .parameters(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
+                        .responds(EntryDocument.class)
                         .writesEntries()
-                        .refuses(NOT_FOUND, KEY_OWNER, RESERVED));
+                        .problems(NOT_FOUND, KEY_OWNER, RESERVED));
     }
 
     private List<Route> proofRoutes() {
         return List.of(
                 Route.get("/v1/proofs/{key}", this::proof)
-                        .does("Proves the value of a key, or its absence.")
-                        .takes(SCOPE, WRITERS, UNDER)
-                        .tells(ProofDocument.class)
-                        .refuses(KEY_SIZE, NOT_FOUND),
+                        .summary("Proves the value of a key, or its absence.")
+                        .parameters(SCOPE, WRITERS, UNDER)
+                        .responds(ProofDocument.class)
+                        .problems(KEY_SIZE, NOT_FOUND),
                 Route.get("/v1/convergence/{key}", this::convergence)
-                        .does("Estimates how far an entry has spread.")
-                        .takes(SCOPE, WRITERS)
-                        .tells(ConvergenceDocument.class)
-                        .refuses(KEY_SIZE, NOT_FOUND, NOT_RUNNING));
+                        .summary("Estimates how far an entry has spread.")
+                        .parameters(SCOPE, WRITERS)
+                        .responds(ConvergenceDocument.class)
+                        .problems(KEY_SIZE, NOT_FOUND, NOT_RUNNING));
     }
 
     private ApiResponse list(ApiRequest request) throws ApiException {

@@ -69,7 +69,7 @@ final class Identities {
 
     /** Returns the writer of an entry, or null. Without a seal, only a single-writer key reveals the identity. */
     private static @Nullable Writer writer(Entry entry, Hasher hasher) {
-        Writer sealer = OwnerKey.sealerOf(entry, hasher);
+        Writer sealer = OwnerKey.signerOf(entry, hasher);
         if (sealer != null) {
             return sealer;
         }

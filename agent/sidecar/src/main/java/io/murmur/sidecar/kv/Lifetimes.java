@@ -28,10 +28,10 @@ final class Lifetimes {
     static Lifetime of(@Nullable String ttl, String lifetime, Scope scope, Node node) throws ApiException {
         Lifetime parsed =
                 new Lifetime(ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), lifetime.equals(OWNER));
-        if (parsed.ends() && scope == Scope.AGENT) {
+        if (parsed.expires() && scope == Scope.AGENT) {
             throw new ApiException(Problem.badRequest("keys of scope agent cannot expire"));
         }
-        if (parsed.asOwner() && scope == Scope.SWARM && node.view().tree() != null) {
+        if (parsed.withOwner() && scope == Scope.SWARM && node.view().tree() != null) {
             throw new ApiException(Problem.badRequest(
                     "agents know only the members of their group, so lifetime=owner needs scope=group here"));
         }

@@ -6,7 +6,7 @@ import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
@@ -133,7 +133,7 @@ public final class RequestKeys {
         }
         if (found.size() > 1) {
             List<String> ids =
-                    found.stream().map(member -> Documents.hex(member.id())).toList();
+                    found.stream().map(member -> Encodings.hex(member.id())).toList();
             throw new ApiException(Problem.badRequest(
                     "several members are named " + name + "; use one of these ids: " + String.join(", ", ids)));
         }

@@ -51,7 +51,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         long id = LedgerCalls.id(LedgerCalls.name(request), "restore");
         return calls.administer(admin -> {
             admin.restore().load(id, request.body());
-            return ApiResponse.nothing();
+            return ApiResponse.noContent();
         });
     }
 
@@ -59,7 +59,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         long id = LedgerCalls.id(LedgerCalls.name(request), "restore");
         return calls.administer(admin -> {
             admin.restore().finish(id);
-            return ApiResponse.nothing();
+            return ApiResponse.noContent();
         });
     }
 

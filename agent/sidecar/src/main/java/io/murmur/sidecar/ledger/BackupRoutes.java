@@ -25,17 +25,17 @@ record BackupRoutes(Node node, @Nullable LedgerHost host) {
                         Route.post(
                                         "/v1/ledger-backups",
                                         request -> requests(request).backup())
-                                .does("Streams a consistent backup. It is complete only if its checksum matches.")
-                                .tells(200, "application/octet-stream", null)
-                                .refuses(ProblemKind.CONTENDED, ProblemKind.WATCHERS, ProblemKind.COMPACTED),
+                                .summary("Streams a consistent backup. It is complete only if its checksum matches.")
+                                .responds(200, "application/octet-stream", null)
+                                .problems(ProblemKind.CONTENDED, ProblemKind.WATCHERS, ProblemKind.COMPACTED),
                         Route.post(
                                         "/v1/ledger-restores",
                                         request -> requests(request).startRestore())
-                                .does(
+                                .summary(
                                         "Starts a restore: drops all keys, and serves none until the restore is finished.")
-                                .reads(RestoreRequestDocument.class)
-                                .tells(RestoreDocument.class)
-                                .refuses(
+                                .requestBody(RestoreRequestDocument.class)
+                                .responds(RestoreDocument.class)
+                                .problems(
                                         ProblemKind.IN_USE,
                                         ProblemKind.FULL,
                                         ProblemKind.OUTCOME_UNKNOWN,
@@ -43,24 +43,24 @@ record BackupRoutes(Node node, @Nullable LedgerHost host) {
                         Route.post(
                                         "/v1/ledger-restores/{restore}/rows",
                                         request -> requests(request).load())
-                                .does("Loads the body, which is one frame of rows from a backup file.")
-                                .readsBytes()
-                                .tells(204, "", null)
-                                .refuses(ProblemKind.FULL, ProblemKind.OUTCOME_UNKNOWN, ProblemKind.CONTENDED),
+                                .summary("Loads the body, which is one frame of rows from a backup file.")
+                                .binaryRequestBody()
+                                .responds(204, "", null)
+                                .problems(ProblemKind.FULL, ProblemKind.OUTCOME_UNKNOWN, ProblemKind.CONTENDED),
                         Route.post(
                                         "/v1/ledger-restores/{restore}/finish",
                                         request -> requests(request).finishRestore())
-                                .does("Finishes a restore, so that the ledger serves keys again.")
-                                .tells(204, "", null)
-                                .refuses(ProblemKind.OUTCOME_UNKNOWN, ProblemKind.CONTENDED),
+                                .summary("Finishes a restore, so that the ledger serves keys again.")
+                                .responds(204, "", null)
+                                .problems(ProblemKind.OUTCOME_UNKNOWN, ProblemKind.CONTENDED),
                         Route.post(
                                         "/v1/ledger-erasures",
                                         request -> requests(request)
                                                 .erase(node.config().ledger().deadline()))
-                                .does("Makes all replicas remove deleted and overwritten values from their files.")
-                                .takes(LedgerRoutes.DEADLINE)
-                                .tells(ErasureDocument.class))
-                .map(route -> route.needs(AccessRole.ADMIN).refuses(ProblemKind.NO_LEDGER, ProblemKind.NO_QUORUM))
+                                .summary("Makes all replicas remove deleted and overwritten values from their files.")
+                                .parameters(LedgerRoutes.DEADLINE)
+                                .responds(ErasureDocument.class))
+                .map(route -> route.role(AccessRole.ADMIN).problems(ProblemKind.NO_LEDGER, ProblemKind.NO_QUORUM))
                 .toList();
     }
 

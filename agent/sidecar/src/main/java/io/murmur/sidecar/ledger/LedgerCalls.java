@@ -5,7 +5,7 @@ import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import java.util.HexFormat;
@@ -35,10 +35,10 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         try {
             return call.apply(ledger).join();
         } catch (CompletionException e) {
-            error = Documents.lower(LedgerException.of(e).reason());
+            error = Encodings.lower(LedgerException.of(e).reason());
             throw toApiException(e);
         } finally {
-            host.requested(System.nanoTime() - startNanos, error);
+            host.recordRequest(System.nanoTime() - startNanos, error);
         }
     }
 
@@ -84,7 +84,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
 
     /** Returns the key, lock name or id in the request's path. */
     static String name(ApiRequest request) throws ApiException {
-        String name = Documents.text(request.key());
+        String name = Encodings.utf8OrNull(request.key());
         if (name == null) {
             throw new ApiException(Problem.badRequest("names in the ledger must be UTF-8"));
         }

@@ -6,7 +6,7 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -36,9 +36,9 @@ public final class LedgerDocuments {
                 return bare(found);
             }
             byte[] bytes = found.value().toArray();
-            String text = Documents.text(bytes);
+            String text = Encodings.utf8OrNull(bytes);
             return new LedgerKeyDocument(
-                    found.key(), found.version(), text, text == null ? Documents.base64(bytes) : null);
+                    found.key(), found.version(), text, text == null ? Encodings.base64(bytes) : null);
         }
 
         static LedgerKeyDocument bare(LedgerValue found) {
@@ -148,7 +148,7 @@ public final class LedgerDocuments {
         static ShardDocument of(LedgerStatus.OfShard it) {
             return new ShardDocument(
                     it.shard(),
-                    Documents.lower(it.part()),
+                    Encodings.lower(it.part()),
                     it.leader(),
                     it.members(),
                     it.term(),
@@ -193,7 +193,7 @@ public final class LedgerDocuments {
                     root.position(),
                     root.write() == 0 ? null : root.write(),
                     root.hash().hex(),
-                    Documents.base64(proof.path().toArray()),
+                    Encodings.base64(proof.path().toArray()),
                     anchor);
         }
 

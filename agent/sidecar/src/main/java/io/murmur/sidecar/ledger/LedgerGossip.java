@@ -42,8 +42,8 @@ public final class LedgerGossip implements Observer {
     }
 
     @Override
-    public void shown() {
-        index.shown();
+    public void viewPublished() {
+        index.viewPublished();
     }
 
     /** Returns a view's entries whose names start with a prefix, including expired ones that are not deleted yet. */

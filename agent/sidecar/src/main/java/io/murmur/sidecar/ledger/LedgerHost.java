@@ -41,7 +41,7 @@ public final class LedgerHost implements AutoCloseable {
     private final Node node;
     private final LedgerGossip gossip;
     private final LedgerRoots roots;
-    private final LedgerCards cards;
+    private final LedgerMembers cards;
     private final LedgerNode member;
     private final @Nullable LedgerSignals signals;
     private final @Nullable LedgerGauges gauges;
@@ -60,8 +60,8 @@ public final class LedgerHost implements AutoCloseable {
         this.gossip = gossip;
         this.signals = signals;
         this.roots = new LedgerRoots(node, gossip);
-        this.cards = new LedgerCards(node, gossip, keys, this::observe);
-        LedgerLines.follow(node.config().log());
+        this.cards = new LedgerMembers(node, gossip, keys, this::observe);
+        LedgerLog.configure(node.config().log());
         gossip.index().restore(node.view().state());
         try {
             this.member = LedgerNode.start(
@@ -72,7 +72,7 @@ public final class LedgerHost implements AutoCloseable {
             throw new IllegalArgumentException("ledger: " + e.getMessage(), e);
         }
         Ledger ledger = member.ledger();
-        this.gauges = signals == null ? null : signals.follow(() -> LedgerTelemetry.read(ledger.status()));
+        this.gauges = signals == null ? null : signals.registerGauges(() -> LedgerTelemetry.read(ledger.status()));
     }
 
     private static LedgerSettings settings(Node node) throws UnknownHostException {
@@ -104,7 +104,7 @@ public final class LedgerHost implements AutoCloseable {
     }
 
     private void observe(LedgerEvent event) {
-        LedgerLines.log(event);
+        LedgerLog.log(event);
         if (event instanceof LedgerEvent.Rooted(LedgerRoot root)) {
             roots.onRoot(root);
         }
@@ -133,7 +133,7 @@ public final class LedgerHost implements AutoCloseable {
     }
 
     /** Records a finished request. {@code error} is empty on success. */
-    public void requested(long nanos, String error) {
+    public void recordRequest(long nanos, String error) {
         if (signals != null) {
             signals.requested(nanos, error);
         }
@@ -142,8 +142,8 @@ public final class LedgerHost implements AutoCloseable {
     /**
      * Publishes the member record and shard roots, and updates the agent's health. One thread calls it every second.
      */
-    public void look() {
-        LedgerLines.follow(node.config().log());
+    public void tick() {
+        LedgerLog.configure(node.config().log());
         gossip.index().sweep(() -> node.view().state());
         cards.tick();
         roots.publishPending();
@@ -153,10 +153,10 @@ public final class LedgerHost implements AutoCloseable {
     /** The agent logs only the start of the ledger trouble, so each further cause is logged here. */
     private void report(List<LedgerTrouble> troubles) {
         if (troubles.isEmpty()) {
-            node.troubles().end(Trouble.LEDGER, "the ledger has recovered");
+            node.troubles().clear(Trouble.LEDGER, "the ledger has recovered");
         } else {
             node.troubles()
-                    .begin(
+                    .raise(
                             Trouble.LEDGER,
                             troubles.stream().map(LedgerTrouble::message).collect(Collectors.joining("; ")));
         }

@@ -45,7 +45,7 @@ public final class LedgerProofCheck {
         if (!anchored.holds()) {
             return anchored;
         }
-        Writer signer = OwnerKey.sealerOf(anchor, hasher);
+        Writer signer = OwnerKey.signerOf(anchor, hasher);
         String signed = "signed by " + (signer == null ? "no agent" : signer.hex());
         if (!signers.isEmpty() && (signer == null || !signers.contains(signer))) {
             return notProved("the root of the shard is " + signed);
@@ -57,7 +57,7 @@ public final class LedgerProofCheck {
     private static boolean containsRoot(Entry anchor, LedgerRoot root) {
         return anchor.kind() == Kind.INLINE
                 && LedgerGossip.name(anchor.keyBytes()).startsWith(LedgerGossip.ROOT)
-                && Bytes.of(anchor.value()).equals(LedgerRoots.note(root));
+                && Bytes.of(anchor.value()).equals(LedgerRoots.entryValue(root));
     }
 
     private static Finding notProved(String reason) {

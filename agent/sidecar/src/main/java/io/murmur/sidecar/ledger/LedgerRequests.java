@@ -57,7 +57,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     }
 
     private static ApiResponse withEtag(ApiResponse response, LedgerValue value) {
-        return response.with("ETag", "\"" + value.version() + "\"");
+        return response.withHeader("ETag", "\"" + value.version() + "\"");
     }
 
     private LedgerValue change(LedgerStep step) throws ApiException {

@@ -45,7 +45,7 @@ public final class LedgerRoots {
     }
 
     /** Returns the value of the entry for a root. Verifiers compare it byte for byte. */
-    static Bytes note(LedgerRoot root) {
+    static Bytes entryValue(LedgerRoot root) {
         String text = "ledger " + root.ledger() + " shard " + root.shard() + " of " + root.shards() + " position "
                 + root.position() + (root.write() == 0 ? "" : " write " + root.write()) + " root "
                 + root.hash().hex();
@@ -61,7 +61,7 @@ public final class LedgerRoots {
     void publishPending() {
         pending.forEach((shard, root) -> {
             var _ = publisher
-                    .writeOnce(LedgerGossip.ROOT + shard, note(root), lifetime)
+                    .writeOnce(LedgerGossip.ROOT + shard, entryValue(root), lifetime)
                     .thenAccept(outcome -> {
                         if (outcome instanceof Outcome.Written) {
                             pending.remove(shard, root);
@@ -72,7 +72,7 @@ public final class LedgerRoots {
 
     /** Finds a root in the gossiped state, writing it if necessary. Returns null if the agent cannot write. Blocks. */
     public @Nullable Anchor anchor(LedgerRoot root) {
-        Bytes note = note(root);
+        Bytes note = entryValue(root);
         Anchor known = find(note);
         try {
             return known == null ? write(note) : known;

@@ -88,7 +88,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
     @Override
     public void tick() {
         if (host != null) {
-            host.look();
+            host.tick();
         }
     }
 
@@ -102,55 +102,55 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
     private List<Route> keyRoutes() {
         return List.of(
                 Route.get("/v1/ledger/{key}", request -> keys(request).get())
-                        .does("Reads a ledger key, or only its value with `Accept: application/octet-stream`.")
-                        .takes(DEADLINE)
-                        .tells(LedgerKeyDocument.class)
-                        .tells(200, "application/octet-stream", null)
-                        .refuses(READING)
-                        .refuses(ProblemKind.NOT_FOUND),
+                        .summary("Reads a ledger key, or only its value with `Accept: application/octet-stream`.")
+                        .parameters(DEADLINE)
+                        .responds(LedgerKeyDocument.class)
+                        .responds(200, "application/octet-stream", null)
+                        .problems(READING)
+                        .problems(ProblemKind.NOT_FOUND),
                 Route.put("/v1/ledger/{key}", request -> keys(request).put())
-                        .does(
+                        .summary(
                                 "Writes the body to a ledger key. The condition is `If-Match` with one version, or `If-None-Match: *`.")
-                        .takes(DEADLINE, Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)
-                        .readsBytes()
-                        .tells(LedgerKeyDocument.class)
-                        .refuses(WRITING)
-                        .refuses(ProblemKind.PRECONDITION),
+                        .parameters(DEADLINE, Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)
+                        .binaryRequestBody()
+                        .responds(LedgerKeyDocument.class)
+                        .problems(WRITING)
+                        .problems(ProblemKind.PRECONDITION),
                 Route.delete("/v1/ledger/{key}", request -> keys(request).delete())
-                        .does("Deletes a ledger key, and returns the version that it had.")
-                        .takes(DEADLINE, Parameter.IF_MATCH)
-                        .tells(LedgerKeyDocument.class)
-                        .refuses(WRITING)
-                        .refuses(ProblemKind.PRECONDITION),
+                        .summary("Deletes a ledger key, and returns the version that it had.")
+                        .parameters(DEADLINE, Parameter.IF_MATCH)
+                        .responds(LedgerKeyDocument.class)
+                        .problems(WRITING)
+                        .problems(ProblemKind.PRECONDITION),
                 Route.get("/v1/ledger-proofs/{key}", request -> keys(request).prove())
-                        .does("Returns a proof of a ledger key's value or absence.")
-                        .takes(VERSION, DEADLINE)
-                        .tells(LedgerProofDocument.class)
-                        .refuses(READING)
-                        .refuses(ProblemKind.NOT_RUNNING, ProblemKind.COMPACTED));
+                        .summary("Returns a proof of a ledger key's value or absence.")
+                        .parameters(VERSION, DEADLINE)
+                        .responds(LedgerProofDocument.class)
+                        .problems(READING)
+                        .problems(ProblemKind.NOT_RUNNING, ProblemKind.COMPACTED));
     }
 
     private List<Route> collectionRoutes() {
         return List.of(
                 Route.get("/v1/ledger", request -> keys(request).list())
-                        .does("Lists ledger keys in sorted order, up to 1,000 a page.")
-                        .takes(PREFIX, Parameter.LIMIT, Parameter.AFTER, SNAPSHOT, DEADLINE)
-                        .tells(LedgerKeysDocument.class)
-                        .refuses(READING)
-                        .refuses(ProblemKind.COMPACTED),
+                        .summary("Lists ledger keys in sorted order, up to 1,000 a page.")
+                        .parameters(PREFIX, Parameter.LIMIT, Parameter.AFTER, SNAPSHOT, DEADLINE)
+                        .responds(LedgerKeysDocument.class)
+                        .problems(READING)
+                        .problems(ProblemKind.COMPACTED),
                 Route.post("/v1/ledger", request -> keys(request).transact())
-                        .does("Applies the steps of a transaction atomically.")
-                        .takes(DEADLINE)
-                        .reads(TransactionDocument.class)
-                        .tells(TransactionResultDocument.class)
-                        .refuses(WRITING),
+                        .summary("Applies the steps of a transaction atomically.")
+                        .parameters(DEADLINE)
+                        .requestBody(TransactionDocument.class)
+                        .responds(TransactionResultDocument.class)
+                        .problems(WRITING),
                 Route.get(
                                 "/v1/ledger-watch",
                                 request -> keys(request)
                                         .watch(node.config().api().heartbeat().nanos()))
-                        .does("Streams changes to ledger keys as server-sent events.")
-                        .takes(PREFIX, Parameter.SINCE, Parameter.LAST_EVENT_ID)
-                        .tells(
+                        .summary("Streams changes to ledger keys as server-sent events.")
+                        .parameters(PREFIX, Parameter.SINCE, Parameter.LAST_EVENT_ID)
+                        .responds(
                                 new Route.Event("ready", "The watch has started.", null),
                                 new Route.Event(
                                         "change",
@@ -166,62 +166,62 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                                         "reset",
                                         "Changes were missed, and the watch ends: list the keys again.",
                                         ResetDocument.class))
-                        .refuses(READING)
-                        .refuses(ProblemKind.WATCHERS, ProblemKind.COMPACTED),
+                        .problems(READING)
+                        .problems(ProblemKind.WATCHERS, ProblemKind.COMPACTED),
                 Route.get("/v1/ledger-status", request -> keys(request).status())
-                        .does("Shows the shards of the ledger, after querying their replicas.")
-                        .tells(LedgerStatusDocument.class)
-                        .refuses(ProblemKind.NO_LEDGER));
+                        .summary("Shows the shards of the ledger, after querying their replicas.")
+                        .responds(LedgerStatusDocument.class)
+                        .problems(ProblemKind.NO_LEDGER));
     }
 
     private List<Route> sessionRoutes() {
         return List.of(
                 Route.get("/v1/sessions", request -> locks(request).sessions())
-                        .does("Lists the open sessions.")
-                        .takes(DEADLINE)
-                        .tells(SessionsDocument.class)
-                        .refuses(READING),
+                        .summary("Lists the open sessions.")
+                        .parameters(DEADLINE)
+                        .responds(SessionsDocument.class)
+                        .problems(READING),
                 Route.post(
                                 "/v1/sessions",
                                 request -> locks(request).open(node.self().name()))
-                        .does("Opens a session. It expires if it is not renewed in time.")
-                        .takes(TTL, LOCK_DELAY, DEADLINE)
-                        .tells(SessionDocument.class)
-                        .refuses(WRITING),
+                        .summary("Opens a session. It expires if it is not renewed in time.")
+                        .parameters(TTL, LOCK_DELAY, DEADLINE)
+                        .responds(SessionDocument.class)
+                        .problems(WRITING),
                 Route.put("/v1/sessions/{session}", request -> locks(request).renew())
-                        .does("Renews a session.")
-                        .takes(DEADLINE)
-                        .tells(SessionDocument.class)
-                        .refuses(WRITING)
-                        .refuses(ProblemKind.NO_SESSION),
+                        .summary("Renews a session.")
+                        .parameters(DEADLINE)
+                        .responds(SessionDocument.class)
+                        .problems(WRITING)
+                        .problems(ProblemKind.NO_SESSION),
                 Route.delete("/v1/sessions/{session}", request -> locks(request).end())
-                        .does("Ends a session if it is open, and releases its locks after its lock delay, if any.")
-                        .takes(FORCE, DEADLINE)
-                        .tells(204, "", null)
-                        .refuses(WRITING));
+                        .summary("Ends a session if it is open, and releases its locks after its lock delay, if any.")
+                        .parameters(FORCE, DEADLINE)
+                        .responds(204, "", null)
+                        .problems(WRITING));
     }
 
     private List<Route> lockRoutes() {
         return List.of(
                 Route.get("/v1/locks/{lock}", request -> locks(request).holders())
-                        .does("Shows the holders of a lock, semaphore or leader key.")
-                        .takes(DEADLINE)
-                        .tells(LockDocument.class)
-                        .refuses(READING),
+                        .summary("Shows the holders of a lock, semaphore or leader key.")
+                        .parameters(DEADLINE)
+                        .responds(LockDocument.class)
+                        .problems(READING),
                 Route.put("/v1/locks/{lock}", request -> locks(request).acquire())
-                        .does(
+                        .summary(
                                 "Acquires a lock for a session. The body is a text that others can read while it is held.")
-                        .takes(SESSION, PERMITS, Parameter.WAIT, DEADLINE)
-                        .readsBytes()
-                        .tells(PermitDocument.class)
-                        .refuses(WRITING)
-                        .refuses(ProblemKind.NO_SESSION, ProblemKind.HELD),
+                        .parameters(SESSION, PERMITS, Parameter.WAIT, DEADLINE)
+                        .binaryRequestBody()
+                        .responds(PermitDocument.class)
+                        .problems(WRITING)
+                        .problems(ProblemKind.NO_SESSION, ProblemKind.HELD),
                 Route.delete("/v1/locks/{lock}", request -> locks(request).release())
-                        .does("Releases a lock if the session holds it.")
-                        .takes(SESSION, DEADLINE)
-                        .tells(204, "", null)
-                        .refuses(WRITING)
-                        .refuses(ProblemKind.NO_SESSION));
+                        .summary("Releases a lock if the session holds it.")
+                        .parameters(SESSION, DEADLINE)
+                        .responds(204, "", null)
+                        .problems(WRITING)
+                        .problems(ProblemKind.NO_SESSION));
     }
 
     private LedgerRequests keys(ApiRequest request) throws ApiException {

@@ -33,13 +33,13 @@ final class LedgerStream implements ChangeStream {
     void start(long heartbeatNanos) {
         sendEvent("ready", watch.cursor(), "{}");
         stream.flush();
-        stream.begin(heartbeatNanos, watch::close);
+        stream.start(heartbeatNanos, watch::close);
         drain();
     }
 
     @Override
     public void drain() {
-        if (fetching || !stream.takes()) {
+        if (fetching || !stream.isWritable()) {
             return;
         }
         fetching = true;
@@ -68,7 +68,7 @@ final class LedgerStream implements ChangeStream {
     }
 
     private void sendEvent(String event, String cursor, String data) {
-        stream.say(event, cursor, data);
+        stream.send(event, cursor, data);
         sentCursor = cursor;
         sentNanos = System.nanoTime();
     }

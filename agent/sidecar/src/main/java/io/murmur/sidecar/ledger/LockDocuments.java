@@ -2,7 +2,7 @@ package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public final class LockDocuments {
     public record SessionDocument(String session, String owner, long ttlMillis) {
         static SessionDocument of(LedgerSession session) {
             return new SessionDocument(
-                    Documents.hex(session.id()), session.owner(), session.ttl().toMillis());
+                    Encodings.hex(session.id()), session.owner(), session.ttl().toMillis());
         }
     }
 
@@ -52,7 +52,7 @@ public final class LockDocuments {
     public record PermitDocument(String session, String owner, long token, String value) {
         static PermitDocument of(LedgerLock.Holder holder) {
             return new PermitDocument(
-                    Documents.hex(holder.session()),
+                    Encodings.hex(holder.session()),
                     holder.owner(),
                     holder.token(),
                     new String(holder.value().toArray(), StandardCharsets.UTF_8));

@@ -7,7 +7,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
@@ -47,7 +47,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         long session = session(LedgerCalls.name(request));
         boolean force = Boolean.parseBoolean(request.choice(LedgerRoutes.FORCE));
         calls.call(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
-        return ApiResponse.nothing();
+        return ApiResponse.noContent();
     }
 
     ApiResponse holders() throws ApiException {
@@ -67,7 +67,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         long session = session(request.sent(LedgerRoutes.SESSION));
         int permits = request.number(LedgerRoutes.PERMITS);
         Duration wait = request.duration(Parameter.WAIT);
-        if (Documents.text(request.body()) == null) {
+        if (Encodings.utf8OrNull(request.body()) == null) {
             throw new ApiException(Problem.badRequest("the value of a lock must be UTF-8"));
         }
         LedgerLock lock = calls.await(ledger -> ledger.acquire(name, session, permits, Bytes.of(request.body()), wait));
@@ -85,7 +85,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         String name = LedgerCalls.name(request);
         long session = session(request.sent(LedgerRoutes.SESSION));
         calls.call(ledger -> ledger.release(name, session));
-        return ApiResponse.nothing();
+        return ApiResponse.noContent();
     }
 
     private static long session(@Nullable String id) throws ApiException {

@@ -52,7 +52,7 @@ public final class Console extends Handler implements AutoCloseable {
     }
 
     /** Sets the minimum level to print. */
-    public void from(LogLevel minimum) {
+    public void changeLevel(LogLevel minimum) {
         setLevel(level(minimum));
         MURMUR.setLevel(getLevel());
     }

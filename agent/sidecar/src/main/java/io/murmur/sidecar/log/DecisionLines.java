@@ -40,16 +40,16 @@ final class DecisionLines {
     /** Logs an event, unless it matters only for metrics. */
     void log(DecisionEvent event) {
         switch (event) {
-            case DecisionEvent.EpochBegan began
+            case DecisionEvent.EpochStarted began
             when began.isVoter() && !began.wasVoter() ->
                 LOG.log(Level.INFO, "this agent is now one of {0} voters", String.valueOf(began.voters()));
-            case DecisionEvent.EpochBegan began
+            case DecisionEvent.EpochStarted began
             when began.wasVoter() && !began.isVoter() ->
                 LOG.log(Level.WARNING, "this agent is no longer a voter; `murmur voters` shows why");
             case DecisionEvent.Asked(Hash question, long author) ->
                 LOG.log(Level.INFO, "{0} asks: {1}", names.apply(author), text(question));
             case DecisionEvent.Decided decided -> logResult(decided.result());
-            case DecisionEvent.Contradicted(Evidence.Lie lie, long voter) ->
+            case DecisionEvent.Equivocated(Evidence.Kind lie, long voter) ->
                 LOG.log(
                         Level.WARNING,
                         "voter {0} signed {1}, so it loses its vote for a week: its key was copied, or it is Byzantine",
@@ -59,11 +59,11 @@ final class DecisionLines {
                             case PROPOSALS -> "two conflicting proposals";
                             case VOTES -> "two conflicting votes";
                         });
-            case DecisionEvent.EpochBegan _,
+            case DecisionEvent.EpochStarted _,
                     DecisionEvent.Voted _,
                     DecisionEvent.Agreed _,
                     DecisionEvent.RoundFailed _,
-                    DecisionEvent.Refused _ -> {}
+                    DecisionEvent.Rejected _ -> {}
         }
     }
 

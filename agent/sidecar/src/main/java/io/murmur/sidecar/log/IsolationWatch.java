@@ -6,7 +6,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Observer;
-import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.transport.Addresses;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports that an agent cannot find its swarm: its seeds do not respond, or it receives datagrams under another key.
- * The host calls {@link #look} periodically.
+ * The host calls {@link #tick} periodically.
  */
 public final class IsolationWatch implements Observer {
     /** A running seed responds to the first request. Four retries fit into this timeout. */
@@ -39,7 +39,7 @@ public final class IsolationWatch implements Observer {
     private @Nullable Rejection last;
 
     /** A datagram that could not be decrypted. */
-    private record Rejection(Opening opening, InetSocketAddress from) {
+    private record Rejection(OpenResult opening, InetSocketAddress from) {
         String reason() {
             String prefix = "cannot decrypt datagrams from " + Addresses.text(Addresses.of(from)) + ": ";
             return prefix
@@ -73,8 +73,8 @@ public final class IsolationWatch implements Observer {
     }
 
     @Override
-    public synchronized void openFailed(Opening opening, InetSocketAddress from) {
-        boolean noise = opening == Opening.MALFORMED || opening == Opening.REPLAYED;
+    public synchronized void openFailed(OpenResult opening, InetSocketAddress from) {
+        boolean noise = opening == OpenResult.MALFORMED || opening == OpenResult.REPLAYED;
         if (!noise) {
             rejections++;
             rejectedNanos = nanos.getAsLong();
@@ -82,14 +82,14 @@ public final class IsolationWatch implements Observer {
         }
     }
 
-    /** Updates the seeds, which a reload may have changed, and calls {@link #look()}. */
-    public void look(List<HostPort> currentSeeds) {
+    /** Updates the seeds, which a reload may have changed, and calls {@link #tick()}. */
+    public void tick(List<HostPort> currentSeeds) {
         seeds = currentSeeds;
-        look();
+        tick();
     }
 
     /** Raises or clears the troubles whose timeouts have passed. */
-    public void look() {
+    public void tick() {
         long now = nanos.getAsLong();
         boolean timedOut;
         boolean joined;
@@ -103,14 +103,14 @@ public final class IsolationWatch implements Observer {
             rejection = rejections >= REJECTIONS_MIN ? last : null;
         }
         if (timedOut) {
-            troubles.begin(Trouble.SEEDS, seedsReason());
+            troubles.raise(Trouble.SEEDS, seedsReason());
         } else if (joined) {
-            troubles.end(Trouble.SEEDS, "a seed has responded, or none is left to wait for");
+            troubles.clear(Trouble.SEEDS, "a seed has responded, or none is left to wait for");
         }
         if (rejection != null) {
-            troubles.begin(Trouble.KEY, rejection.reason());
+            troubles.raise(Trouble.KEY, rejection.reason());
         } else {
-            troubles.end(Trouble.KEY, "datagrams that cannot be decrypted have stopped arriving");
+            troubles.clear(Trouble.KEY, "datagrams that cannot be decrypted have stopped arriving");
         }
     }
 

@@ -41,7 +41,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
     private volatile @Nullable Node node;
 
     /** Starts checking every second whether the agent is cut off. */
-    public void begin(Node started) {
+    public void start(Node started) {
         node = started;
         CutOffWatch watch = new CutOffWatch();
         var _ = executor.scheduleAtFixedRate(() -> watch.tick(started.view()), 1, 1, TimeUnit.SECONDS);

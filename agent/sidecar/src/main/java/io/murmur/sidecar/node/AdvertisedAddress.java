@@ -118,9 +118,9 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
                 .toList();
         InetAddress advertised = Addresses.socket(address).getAddress();
         if (sources.isEmpty() || sources.contains(advertised)) {
-            troubles.end(Trouble.ADDRESS, "this agent reaches its seeds from its advertised address again");
+            troubles.clear(Trouble.ADDRESS, "this agent reaches its seeds from its advertised address again");
         } else {
-            troubles.begin(
+            troubles.raise(
                     Trouble.ADDRESS,
                     "this agent advertises " + Addresses.text(address)
                             + ", but reaches its seeds from "

@@ -62,7 +62,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         long seed = new SecureRandom().nextLong();
         Identity identity = new Identity(self, signer, seed, restored.lastVersion());
         long foreign = restored.entries().stream()
-                .filter(entry -> !entry.isByOwnerOfKey())
+                .filter(entry -> !entry.isAuthorised())
                 .count();
         if (foreign > 0) {
             LOG.log(
@@ -85,7 +85,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
      */
     static State state(RestoredState restored, Limits limits, boolean home) {
         List<Entry> entries = restored.entries().stream()
-                .filter(entry -> (entry.scope() == Scope.AGENT) == home && entry.isByOwnerOfKey())
+                .filter(entry -> (entry.scope() == Scope.AGENT) == home && entry.isAuthorised())
                 .toList();
         return State.empty(limits).join(State.empty(UNLIMITED).apply(entries));
     }

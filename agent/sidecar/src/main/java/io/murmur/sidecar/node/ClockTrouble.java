@@ -14,12 +14,12 @@ record ClockTrouble(Troubles troubles) implements Observer {
             if (change == ClockChange.DIFFERS) {
                 String direction = nanos > 0 ? "ahead of" : "behind";
                 String seconds = String.format(Locale.ROOT, "%.1f s", Math.abs(nanos) / 1e9);
-                troubles.begin(
+                troubles.raise(
                         Trouble.CLOCK,
                         "this machine's clock is " + seconds + " " + direction
                                 + " those of the other members: synchronise the clocks with NTP");
             } else if (change == ClockChange.AGREES) {
-                troubles.end(Trouble.CLOCK, "this machine's clock agrees with those of the other members again");
+                troubles.clear(Trouble.CLOCK, "this machine's clock agrees with those of the other members again");
             }
         }
     }

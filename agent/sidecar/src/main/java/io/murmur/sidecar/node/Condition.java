@@ -33,7 +33,7 @@ public interface Condition {
         if (!equals(NONE)) {
             State state = scope == Scope.AGENT ? agent.home() : agent.state();
             Entry entry = state.get(scope, key, new Hasher());
-            Entry visible = entry == null || entry.isTombstone() || agent.ends().hide(entry) ? null : entry;
+            Entry visible = entry == null || entry.isTombstone() || agent.expiries().isExpired(entry) ? null : entry;
             if (!holds(visible)) {
                 throw new Unmet(visible, draft);
             }
@@ -54,7 +54,7 @@ public interface Condition {
         }
 
         /** Returns whether the write was part of a batch. */
-        public boolean isOneOfSeveral() {
+        public boolean isInBatch() {
             return draft != ALONE;
         }
 
@@ -64,7 +64,7 @@ public interface Condition {
         }
 
         /** Returns the entry that failed the condition, or null if the key has none. */
-        public @Nullable Entry held() {
+        public @Nullable Entry current() {
             return held;
         }
     }

@@ -42,7 +42,7 @@ final class CopyWaiter {
 
     private void poll(long pauseNanos) {
         try {
-            NettyHost.Command<Integer> count = (Agent agent, long now) -> agent.holders(now, entry, wanted);
+            NettyHost.Command<Integer> count = (Agent agent, long now) -> agent.replicas(now, entry, wanted);
             int holders = host.command(count);
             long leftNanos = deadlineNanos - System.nanoTime();
             if (holders >= wanted || leftNanos <= 0) {

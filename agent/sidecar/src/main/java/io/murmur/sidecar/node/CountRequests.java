@@ -37,7 +37,7 @@ final class CountRequests implements Observer {
     public void event(Event event) {
         switch (event) {
             case TreeEvent.Counted counted -> complete(counted.number(), new Counted.Answered(counted.census()));
-            case TreeEvent.Uncounted uncounted -> complete(uncounted.number(), new Counted.Unanswered());
+            case TreeEvent.CountTimedOut uncounted -> complete(uncounted.number(), new Counted.Unanswered());
             default -> {}
         }
     }

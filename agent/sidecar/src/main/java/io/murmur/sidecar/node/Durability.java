@@ -3,7 +3,7 @@ package io.murmur.sidecar.node;
 import io.murmur.config.Config;
 import io.murmur.config.Config.Sync;
 import io.murmur.config.Config.WhenFailed;
-import io.murmur.protocol.agent.JointOutcome;
+import io.murmur.protocol.agent.BatchOutcome;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
@@ -36,21 +36,21 @@ final class Durability {
 
     /** Returns the reason for rejecting writes, or null if they are accepted. */
     @Nullable
-    Unsaved rejection() {
+    NotPersistedException rejection() {
         String reason = troubles.reason(Trouble.STORE);
         boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
-        return fails ? new Unsaved("The write was rejected. " + reason) : null;
+        return fails ? new NotPersistedException("The write was rejected. " + reason) : null;
     }
 
     /** Completes with a write's outcome, after a sync if the configuration requires one. */
     <T> CompletableFuture<T> acknowledge(T outcome) {
-        boolean written = outcome instanceof Outcome.Written || outcome instanceof JointOutcome.Written;
+        boolean written = outcome instanceof Outcome.Written || outcome instanceof BatchOutcome.Written;
         if (settings.sync() != Sync.ALWAYS || !written) {
             return CompletableFuture.completedFuture(outcome);
         }
         return saved().handle((saved, failure) -> {
             if (failure != null) {
-                throw new CompletionException(new Unsaved(
+                throw new CompletionException(new NotPersistedException(
                         "The write was applied, but is not on disk yet: " + StoreException.describe(failure)));
             }
             return outcome;

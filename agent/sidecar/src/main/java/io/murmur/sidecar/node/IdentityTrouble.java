@@ -25,14 +25,14 @@ final class IdentityTrouble implements Observer {
 
     @Override
     public void event(Event event) {
-        if (event instanceof Event.TwinNoticed(Address duplicate, boolean silent)) {
+        if (event instanceof Event.DuplicateDetected(Address duplicate, boolean silent)) {
             String problem = "the agent at " + Addresses.text(duplicate) + " has the same identity as this one";
             String effect = silent
                     ? " and started first, so this agent is silent and rejects writes"
                     : " and started later, so it is silent and this agent continues";
-            troubles.begin(Trouble.IDENTITY, problem + effect + REMEDY);
-        } else if (event instanceof Event.TwinGone) {
-            troubles.end(Trouble.IDENTITY, "the agent with the same identity is gone");
+            troubles.raise(Trouble.IDENTITY, problem + effect + REMEDY);
+        } else if (event instanceof Event.DuplicateGone) {
+            troubles.clear(Trouble.IDENTITY, "the agent with the same identity is gone");
             onGone.run();
         }
     }

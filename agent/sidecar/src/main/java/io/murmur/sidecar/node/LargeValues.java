@@ -1,7 +1,7 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -40,7 +40,7 @@ final class LargeValues {
             sweep();
             if (!contents.put(content, bytes)) {
                 contents.release(content);
-                return CompletableFuture.completedFuture(new Outcome.Refused(Refusal.FULL));
+                return CompletableFuture.completedFuture(new Outcome.Rejected(WriteRejection.FULL));
             }
         }
         return writeEntry.apply(content).whenComplete((outcome, failure) -> contents.release(content));

@@ -7,7 +7,7 @@ import io.murmur.hierarchical.election.HardState;
  * The leader of an agent's own group.
  *
  * @param group the group's id, or 0 while the agent is in no group
- * @param leader the leader's id, or {@link HardState#NOBODY}
+ * @param leader the leader's id, or {@link HardState#NO_MEMBER}
  * @param term the group's term; terms of different groups are not comparable
  * @param actsUntilNanos when this agent's leader lease expires unless renewed, on the node's clock;
  *     {@link Long#MIN_VALUE} if it is not the acting leader
@@ -15,7 +15,7 @@ import io.murmur.hierarchical.election.HardState;
 public record Leadership(long group, long leader, long term, long actsUntilNanos) {
     static Leadership of(TreeView tree) {
         if (tree.memberships().isEmpty()) {
-            return new Leadership(0, HardState.NOBODY, 0, Long.MIN_VALUE);
+            return new Leadership(0, HardState.NO_MEMBER, 0, Long.MIN_VALUE);
         }
         TreeView.GroupView own = tree.memberships().getFirst();
         return new Leadership(own.group(), own.leader(), own.term(), own.actsUntilNanos());

@@ -2,8 +2,8 @@ package io.murmur.sidecar.node;
 
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Event.Ignorance;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Event.IgnoreReason;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.health.Trouble;
@@ -25,21 +25,21 @@ public final class MemoryTrouble implements Observer {
 
     @Override
     public void event(Event event) {
-        rejected |= (event instanceof Event.WriteRefused(Refusal reason) && reason == Refusal.FULL)
-                || (event instanceof Event.EntryIgnored ignored && ignored.reason() == Ignorance.FULL);
+        rejected |= (event instanceof Event.WriteRejected(WriteRejection reason) && reason == WriteRejection.FULL)
+                || (event instanceof Event.EntryIgnored ignored && ignored.reason() == IgnoreReason.FULL);
     }
 
     /** Raises the trouble above 15/16 of a limit or after a rejection, and clears it at 14/16. Called periodically. */
-    public void look(View view) {
+    public void check(View view) {
         boolean full = rejected;
         rejected = false;
         if (full || isFilled(view, 15)) {
-            troubles.begin(
+            troubles.raise(
                     Trouble.MEMORY,
                     "the agent is full: it rejects writes and may miss those of others; delete entries or raise its limits: "
                             + heap);
         } else if (!isFilled(view, 14)) {
-            troubles.end(Trouble.MEMORY, "the agent is no longer full");
+            troubles.clear(Trouble.MEMORY, "the agent is no longer full");
         }
     }
 

@@ -19,10 +19,10 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
-import io.murmur.protocol.wire.Glance;
+import io.murmur.protocol.wire.DatagramPeek;
 import io.murmur.sidecar.security.Envelope;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.store.ContentStore;
 import io.murmur.sidecar.store.Store;
@@ -85,7 +85,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
         this.sealed = new byte[mtu];
         Config.Security security = config.security();
-        Envelope.Terms settings = new Envelope.Terms(security.envelopeMin(), mtu, security.sendersMax());
+        Envelope.Settings settings = new Envelope.Settings(security.envelopeMin(), mtu, security.sendersMax());
         this.envelope = new Envelope(keyring, settings, new SecureRandom(), System::currentTimeMillis);
         this.peers = new Peers(config.caches().peers(), security.envelopeMin());
         this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
@@ -121,7 +121,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         deferred.clear();
         peers.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
-        running.await(time.now(running), dead);
+        running.restoreDead(time.now(running), dead);
         time.start(loop, this::settle);
         settle();
     }
@@ -222,9 +222,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (running == null) {
             return;
         }
-        Opening result = envelope.open(bytes, offset, length);
+        OpenResult result = envelope.open(bytes, offset, length);
         observer.received(result, length);
-        if (result == Opening.OPENED) {
+        if (result == OpenResult.OPENED) {
             Address sender = Addresses.of(from);
             peers.onReceived(sender, envelope.version());
             peers.at(sender).recordKey(envelope.keyId());
@@ -235,10 +235,10 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     }
 
     private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
-        if (Glance.probes(plain, Envelope.STAMP_BYTES, length)) {
+        if (DatagramPeek.isProbe(plain, Envelope.STAMP_BYTES, length)) {
             guarded(() -> running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length));
         } else if (deferred.isFull()) {
-            observer.overrun(length);
+            observer.receiveDropped(length);
         } else {
             byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
             long arrived = clock.getAsLong();
@@ -307,7 +307,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (running != null) {
             writes.drain(running, time.now(running));
             publishView(running);
-            observer.shown();
+            observer.viewPublished();
             writes.removeFinished().forEach(WriteQueue.Finished::complete);
         }
         port.flush();
@@ -377,7 +377,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (port.send(peer.socket(), sealed, 0, length)) {
             observer.sent(length);
         } else {
-            observer.unsent(length);
+            observer.sendDropped(length);
         }
     }
 

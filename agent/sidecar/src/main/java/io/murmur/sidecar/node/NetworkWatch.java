@@ -33,7 +33,7 @@ public final class NetworkWatch implements Observer {
      * @param peer the peer's id
      * @param nanos the round-trip time
      */
-    public record Answered(long peer, long nanos) {}
+    public record RoundTrip(long peer, long nanos) {}
 
     /**
      * Recent network statistics.
@@ -42,13 +42,13 @@ public final class NetworkWatch implements Observer {
      * @param unanswered the number of exchanges that timed out
      * @param writesPerSecond local and remote writes together
      */
-    public record Seen(List<Answered> answered, int unanswered, double writesPerSecond) {}
+    public record NetworkSnapshot(List<RoundTrip> answered, int unanswered, double writesPerSecond) {}
 
     @Override
     public void event(Event event) {
         switch (event) {
-            case Event.ExchangeEnded ended -> recordExchange(ended.peer(), ended.durationNanos());
-            case Event.ExchangesUnanswered missing -> {
+            case Event.ExchangeCompleted ended -> recordExchange(ended.peer(), ended.durationNanos());
+            case Event.ExchangesTimedOut missing -> {
                 for (int i = 0; i < missing.count(); i++) {
                     recordExchange(0, UNANSWERED);
                 }
@@ -83,18 +83,18 @@ public final class NetworkWatch implements Observer {
     }
 
     /** Returns the current statistics. Thread-safe. */
-    public synchronized Seen seen() {
+    public synchronized NetworkSnapshot snapshot() {
         advance();
-        List<Answered> answered = new ArrayList<>();
+        List<RoundTrip> answered = new ArrayList<>();
         int unanswered = 0;
         for (int i = 0; i < Math.min(exchanges, EXCHANGES_MAX); i++) {
             if (nanos[i] == UNANSWERED) {
                 unanswered++;
             } else {
-                answered.add(new Answered(peers[i], nanos[i]));
+                answered.add(new RoundTrip(peers[i], nanos[i]));
             }
         }
         double elapsed = Math.clamp((clock.getAsLong() - startNanos) / (double) NANOS, 1, SECONDS);
-        return new Seen(answered, unanswered, Arrays.stream(writes).sum() / elapsed);
+        return new NetworkSnapshot(answered, unanswered, Arrays.stream(writes).sum() / elapsed);
     }
 }

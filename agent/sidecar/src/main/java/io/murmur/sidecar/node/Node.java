@@ -4,7 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.protocol.agent.EntryDraft;
-import io.murmur.protocol.agent.JointOutcome;
+import io.murmur.protocol.agent.BatchOutcome;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.gossip.Convergence;
@@ -201,7 +201,7 @@ public final class Node implements AutoCloseable {
      *
      * @param next a configuration that differs from {@link #config()} only in reloadable settings
      */
-    public CompletableFuture<Void> take(Config next, Keyring keyring) {
+    public CompletableFuture<Void> reload(Config next, Keyring keyring) {
         config = next;
         seeds.configure(next.agent().join());
         tasks.onResolver(() -> seeds(seeds.resolve()));
@@ -242,11 +242,11 @@ public final class Node implements AutoCloseable {
      * Adds a listener that is called when the group's leader changes or renews its lease. It runs on the event loop and
      * must not block. It must detect lease expiry itself, because the event loop may stall.
      */
-    public void listen(Runnable listener) {
+    public void addLeadershipListener(Runnable listener) {
         host.addLeadershipListener(listener);
     }
 
-    public void forget(Runnable listener) {
+    public void removeLeadershipListener(Runnable listener) {
         host.removeLeadershipListener(listener);
     }
 
@@ -273,7 +273,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** Writes a batch atomically, or nothing if any condition fails. No two entries may share a key and scope. */
-    public CompletableFuture<JointOutcome> write(List<GuardedDraft> guarded, Creation creation) {
+    public CompletableFuture<BatchOutcome> write(List<GuardedDraft> guarded, Creation creation) {
         List<EntryDraft> drafts = guarded.stream().map(GuardedDraft::draft).toList();
         return write((agent, now) -> {
             for (int i = 0; i < drafts.size(); i++) {
@@ -285,10 +285,10 @@ public final class Node implements AutoCloseable {
     }
 
     /** Writes a large value, which is gossiped by reference. */
-    public CompletableFuture<Outcome> refer(
+    public CompletableFuture<Outcome> putLarge(
             byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation) {
         return values.write(value, content -> {
-            EntryDraft.LongValue reference = new EntryDraft.LongValue(content, value.length);
+            EntryDraft.LargeValue reference = new EntryDraft.LargeValue(content, value.length);
             return write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition, creation);
         });
     }
@@ -324,7 +324,7 @@ public final class Node implements AutoCloseable {
      * Completes with the number of agents known to have one of this agent's entries, including itself, once it reaches
      * {@code wanted} or the timeout passes.
      */
-    public CompletableFuture<Integer> copies(Entry entry, int wanted, long timeoutNanos) {
+    public CompletableFuture<Integer> awaitCopies(Entry entry, int wanted, long timeoutNanos) {
         return CopyWaiter.await(host, loop, entry, wanted, timeoutNanos);
     }
 
@@ -335,7 +335,7 @@ public final class Node implements AutoCloseable {
         return execute((agent, now) -> agent.convergence(keyHash));
     }
 
-    public Inquiries inquiries() {
+    public OpenQueries queries() {
         return requests.queries();
     }
 
@@ -412,7 +412,7 @@ public final class Node implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> write(NettyHost.Command<T> conditional) {
-        Unsaved rejection = durability.rejection();
+        NotPersistedException rejection = durability.rejection();
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
         }

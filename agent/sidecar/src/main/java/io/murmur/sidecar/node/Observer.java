@@ -1,7 +1,7 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.protocol.host.Event;
-import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.security.OpenResult;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -11,25 +11,25 @@ public interface Observer {
     default void event(Event event) {}
 
     /** Called once the effects of all events so far are visible to every thread in the node's {@link View}. */
-    default void shown() {}
+    default void viewPublished() {}
 
     /** Called for every datagram that arrives; {@code bytes} is the size of its UDP payload. */
-    default void received(Opening result, int bytes) {}
+    default void received(OpenResult result, int bytes) {}
 
     /** Called when a datagram cannot be decrypted. The source address may be spoofed. */
-    default void openFailed(Opening result, InetSocketAddress from) {}
+    default void openFailed(OpenResult result, InetSocketAddress from) {}
 
     /** Called for every datagram sent; {@code bytes} is the size of its UDP payload. */
     default void sent(int bytes) {}
 
     /** Called when an outgoing datagram is dropped because the send queue is full. */
-    default void unsent(int bytes) {}
+    default void sendDropped(int bytes) {}
 
     /**
      * Called when an incoming datagram is dropped because the receive queue is full; {@code bytes} is its length
      * without the envelope.
      */
-    default void overrun(int bytes) {}
+    default void receiveDropped(int bytes) {}
 
     /** Returns an observer that forwards to all of the given ones. */
     static Observer of(List<Observer> observers) {
@@ -41,17 +41,17 @@ public interface Observer {
             }
 
             @Override
-            public void shown() {
-                all.forEach(Observer::shown);
+            public void viewPublished() {
+                all.forEach(Observer::viewPublished);
             }
 
             @Override
-            public void received(Opening result, int bytes) {
+            public void received(OpenResult result, int bytes) {
                 all.forEach(observer -> observer.received(result, bytes));
             }
 
             @Override
-            public void openFailed(Opening result, InetSocketAddress from) {
+            public void openFailed(OpenResult result, InetSocketAddress from) {
                 all.forEach(observer -> observer.openFailed(result, from));
             }
 
@@ -61,13 +61,13 @@ public interface Observer {
             }
 
             @Override
-            public void overrun(int bytes) {
-                all.forEach(observer -> observer.overrun(bytes));
+            public void receiveDropped(int bytes) {
+                all.forEach(observer -> observer.receiveDropped(bytes));
             }
 
             @Override
-            public void unsent(int bytes) {
-                all.forEach(observer -> observer.unsent(bytes));
+            public void sendDropped(int bytes) {
+                all.forEach(observer -> observer.sendDropped(bytes));
             }
         };
     }

@@ -3,9 +3,9 @@ package io.murmur.sidecar.node;
 import java.util.List;
 
 /** The agent's pending requests to other agents. */
-record OpenRequests(ContentRequests contents, CountRequests counts, Inquiries queries) {
+record OpenRequests(ContentRequests contents, CountRequests counts, OpenQueries queries) {
     static OpenRequests none() {
-        return new OpenRequests(new ContentRequests(), new CountRequests(), new Inquiries());
+        return new OpenRequests(new ContentRequests(), new CountRequests(), new OpenQueries());
     }
 
     /** Returns the observers that complete these requests. */

@@ -31,7 +31,7 @@ public final class PatternWatch implements Observer {
         this.clock = clock;
         this.patterns = new SwarmPatterns(() -> live.getAsInt(), new SwarmPatterns.Listener() {
             @Override
-            public void began(Pattern pattern) {
+            public void started(Pattern pattern) {
                 PatternWatch.this.began(pattern);
             }
 
@@ -51,7 +51,7 @@ public final class PatternWatch implements Observer {
     }
 
     /** Adds a listener that runs on the event loop whenever a pattern starts. */
-    public void follows(Consumer<Pattern> listener) {
+    public void addListener(Consumer<Pattern> listener) {
         listeners.add(listener);
     }
 
@@ -68,7 +68,7 @@ public final class PatternWatch implements Observer {
     private void began(Pattern pattern) {
         current = Stream.concat(current.stream(), Stream.of(new Current(pattern, clock.instant())))
                 .toList();
-        LOG.log(Level.INFO, words(pattern));
+        LOG.log(Level.INFO, describe(pattern));
         listeners.forEach(listener -> listener.accept(pattern));
     }
 
@@ -76,11 +76,11 @@ public final class PatternWatch implements Observer {
         current = current.stream()
                 .filter(active -> !active.pattern.continues(pattern))
                 .toList();
-        LOG.log(Level.INFO, "pattern ended: " + words(pattern));
+        LOG.log(Level.INFO, "pattern ended: " + describe(pattern));
     }
 
     /** Returns a human-readable description of a pattern. */
-    public static String words(Pattern pattern) {
+    public static String describe(Pattern pattern) {
         int agents = pattern.agents();
         String subject = pattern.subject();
         return switch (pattern.kind()) {

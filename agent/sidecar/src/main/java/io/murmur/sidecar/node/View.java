@@ -2,7 +2,7 @@ package io.murmur.sidecar.node;
 
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
@@ -34,7 +34,7 @@ public record View(
         List<Departure> dead,
         Lifecycle lifecycle,
         long lastVersion,
-        KeyEnds ends,
+        ExpiryIndex ends,
         @Nullable TreeView tree) {
     static View of(Agent agent, @Nullable TreeView tree) {
         return new View(
@@ -44,7 +44,7 @@ public record View(
                 agent.dead(),
                 agent.lifecycle(),
                 agent.lastVersion(),
-                agent.ends(),
+                agent.expiries(),
                 tree);
     }
 
@@ -73,15 +73,15 @@ public record View(
         return scope == Scope.AGENT ? home : state;
     }
 
-    /** Returns the visible entry with a key hash ({@link Scope#place}), or null if there is none. */
+    /** Returns the visible entry with a key hash ({@link Scope#position}), or null if there is none. */
     public @Nullable Entry find(Scope scope, Hash keyHash) {
         Entry entry = of(scope).get(keyHash);
-        return entry == null || !isShown(entry) ? null : entry;
+        return entry == null || !isVisible(entry) ? null : entry;
     }
 
     /** Returns whether readers may see an entry, which must be neither a tombstone nor expired. */
-    public boolean isShown(Entry entry) {
-        return !entry.isTombstone() && !ends.hide(entry);
+    public boolean isVisible(Entry entry) {
+        return !entry.isTombstone() && !ends.isExpired(entry);
     }
 
     /**
@@ -93,7 +93,7 @@ public record View(
         return tree == currentTree
                 && state == agent.state()
                 && home == agent.home()
-                && ends == agent.ends()
+                && ends == agent.expiries()
                 && roster == agent.roster()
                 && lifecycle == agent.lifecycle();
     }

@@ -96,7 +96,7 @@ public final class PublishedIndex<V> implements Observer {
     }
 
     @Override
-    public void shown() {
+    public void viewPublished() {
         views.incrementAndGet();
     }
 

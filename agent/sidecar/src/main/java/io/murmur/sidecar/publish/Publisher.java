@@ -92,7 +92,7 @@ public final class Publisher {
 
     /** Returns this agent's entry with a name, or null if it is absent or has expired. */
     public @Nullable Entry current(String name) {
-        return node.view().find(Scope.SWARM, Scope.SWARM.place(key(name), new Hasher()));
+        return node.view().find(Scope.SWARM, Scope.SWARM.position(key(name), new Hasher()));
     }
 
     private CompletableFuture<@Nullable Outcome> update(String name, Desired desired, boolean force) {
@@ -119,7 +119,7 @@ public final class Publisher {
             return entry == null && desired.value == null;
         }
         long ttlMillis = desired.lifetime.millis();
-        long remainingMillis = node.view().ends().endMillis(entry) - node.wallMillis(node.nowNanos());
+        long remainingMillis = node.view().ends().expiryMillis(entry) - node.wallMillis(node.nowNanos());
         return Bytes.of(entry.value()).equals(desired.value) && (ttlMillis == 0 || remainingMillis >= ttlMillis / 2);
     }
 

@@ -29,7 +29,7 @@ import io.murmur.sidecar.service.LoadReport;
 import io.murmur.sidecar.service.ServiceRoutes;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.TagRoutes;
-import io.murmur.sidecar.service.TagRule;
+import io.murmur.sidecar.service.TagMatcher;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.swarm.Counts;
 import io.murmur.sidecar.swarm.SwarmRoutes;
@@ -99,7 +99,7 @@ final class Features {
         Operations operations = Operations.of(node, keyring, source, keyEntries, Preflight::check);
 
         Services services = add(new Services(node, catalogue));
-        TagRule tags = new TagRule(services);
+        TagMatcher tags = new TagMatcher(services);
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
         Watches watches = add(new Watches(node, feed, keys));
@@ -113,15 +113,15 @@ final class Features {
         add(new TagRoutes(services, entries));
         add(new AdminRoutes(node, operations, version));
         add(operations.keys());
-        add(Feature.every(1, () -> isolation.look(node.config().agent().join())));
-        add(Feature.every(1, () -> memory.look(node.view())));
+        add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
+        add(Feature.every(1, () -> memory.check(node.view())));
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(node, store, telemetry);
 
         if (telemetry != null) {
-            telemetry.serves(services, handlers, dns);
+            telemetry.observeApplications(services, handlers, dns);
         }
-        handlers.begin(node, tags.inbox(node));
+        handlers.start(node, tags.inbox(node));
         services.tick(); // registers the configured services and tags before the API serves
         return new Handles(operations, services, dns, ledger);
     }
@@ -141,9 +141,9 @@ final class Features {
         if (node.config().security().authority().isEmpty()) {
             return;
         }
-        add(new OwnCredentials(node, store, telemetry == null ? _ -> {} : telemetry::passport));
+        add(new OwnCredentials(node, store, telemetry == null ? _ -> {} : telemetry::observePassport));
         QuorumTrouble quorum = new QuorumTrouble(node.troubles());
-        add(Feature.every(1, () -> quorum.look(node.view(), node.decisions().view(), System.currentTimeMillis())));
+        add(Feature.every(1, () -> quorum.tick(node.view(), node.decisions().view(), System.currentTimeMillis())));
     }
 
     /** Returns the event handlers, which close after the agent rather than with the features. */

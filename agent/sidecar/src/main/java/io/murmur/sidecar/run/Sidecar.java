@@ -56,7 +56,7 @@ public final class Sidecar implements AutoCloseable {
         this.handles = handles;
         this.servers = servers;
         this.resources = resources;
-        features.add(Feature.every(ACCESS_FILES_SECONDS, servers::look));
+        features.add(Feature.every(ACCESS_FILES_SECONDS, servers::poll));
         // Ticks missed during a pause are skipped, because some features count them as time.
         var _ = ticker.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
     }
@@ -96,7 +96,7 @@ public final class Sidecar implements AutoCloseable {
         Node node = null;
         Sidecar sidecar = null;
         try {
-            if (config.telemetry().told()) {
+            if (config.telemetry().enabled()) {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.add(telemetry);
             }
@@ -108,7 +108,7 @@ public final class Sidecar implements AutoCloseable {
                     new HealthRoutes(node).routes(false),
                     telemetry == null ? null : telemetry.requests());
             if (telemetry != null) {
-                telemetry.begin(node);
+                telemetry.start(node);
             }
             sidecar = new Sidecar(
                     node, features, handles, servers, new Resources(features, node::close, telemetry, loop));
@@ -123,7 +123,7 @@ public final class Sidecar implements AutoCloseable {
 
     private static HeapShares heap(Config config) {
         HeapShares heap = HeapShares.of(config);
-        if (heap.isShort(config)) {
+        if (heap.isTooSmallFor(config)) {
             LOG.log(Logger.Level.INFO, "the heap is too small for the configured limits: " + heap);
         }
         return heap;

@@ -3,7 +3,7 @@ package io.murmur.sidecar.security;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.state.LateSeal;
+import io.murmur.protocol.state.DeferredSeal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,8 @@ public final class BatchSigner implements Signer {
     }
 
     @Override
-    public synchronized LateSeal sealLater(Hash content) {
-        LateSeal seal = open.add(content);
+    public synchronized DeferredSeal sealLater(Hash content) {
+        DeferredSeal seal = open.add(content);
         if (seal == null) {
             open = new Batch();
             seal = open.add(content);
@@ -41,7 +41,7 @@ public final class BatchSigner implements Signer {
         private @Nullable List<byte[]> seals;
 
         /** Returns a slot in this batch, or null if the batch is signed or full. */
-        synchronized @Nullable LateSeal add(Hash content) {
+        synchronized @Nullable DeferredSeal add(Hash content) {
             if (seals != null || contents.size() == SharedSeal.CONTENTS_MAX) {
                 return null;
             }
@@ -65,7 +65,7 @@ public final class BatchSigner implements Signer {
      * An entry's slot in a batch. Releases the batch once it has its seal, because the other entries may be collected
      * sooner.
      */
-    private static final class Slot implements LateSeal {
+    private static final class Slot implements DeferredSeal {
         private final int index;
         private @Nullable Batch batch;
         private byte[] seal = new byte[0];

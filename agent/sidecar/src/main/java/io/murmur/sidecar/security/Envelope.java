@@ -62,14 +62,14 @@ public final class Envelope {
      * @param sealedBytesMax the longest datagram to accept, including its envelope
      * @param sendersMax the maximum number of senders with a replay window; the least recently heard is evicted first
      */
-    public record Terms(int versionMin, int sealedBytesMax, int sendersMax) {}
+    public record Settings(int versionMin, int sealedBytesMax, int sendersMax) {}
 
     /**
      * Starts a new session.
      *
      * @param wallMillis the wall clock, in milliseconds since the Unix epoch
      */
-    public Envelope(Keyring keyring, Terms settings, SecureRandom random, LongSupplier wallMillis) {
+    public Envelope(Keyring keyring, Settings settings, SecureRandom random, LongSupplier wallMillis) {
         this.versionMin = settings.versionMin;
         this.keys = keyring.keys();
         this.swarmTag = keyring.swarmTag();
@@ -113,24 +113,24 @@ public final class Envelope {
     }
 
     /** Decrypts a datagram. If it is authentic and not a replay, {@link #plain()} contains it afterwards. */
-    public Opening open(byte[] bytes, int offset, int sealedLength) {
+    public OpenResult open(byte[] bytes, int offset, int sealedLength) {
         int wireVersion = sealedLength < VersionOne.OVERHEAD_BYTES ? 0 : bytes[offset];
         int overhead = wireVersion == 1 ? VersionOne.OVERHEAD_BYTES : VersionTwo.OVERHEAD_BYTES;
         if (wireVersion < 1 || wireVersion > 2 || sealedLength < overhead || sealedLength > sealedBytesMax) {
-            return Opening.MALFORMED;
+            return OpenResult.MALFORMED;
         }
         if (((short) Gcm.SHORTS.get(bytes, offset + SWARM_AT) & 0xFFFF) != swarmTag) {
-            return Opening.OTHER_SWARM;
+            return OpenResult.OTHER_SWARM;
         }
         if (wireVersion < versionMin) {
-            return Opening.OTHER_VERSION;
+            return OpenResult.OTHER_VERSION;
         }
         Keyring.Key key = find((short) Gcm.SHORTS.get(bytes, offset + KEY_AT) & 0xFFFF);
         if (key == null) {
-            return Opening.OTHER_KEY;
+            return OpenResult.OTHER_KEY;
         }
-        Opening result = decrypt(wireVersion, key, bytes, offset, sealedLength);
-        if (result == Opening.OPENED) {
+        OpenResult result = decrypt(wireVersion, key, bytes, offset, sealedLength);
+        if (result == OpenResult.OPENED) {
             keyId = key.id();
             version = wireVersion;
             length = sealedLength - overhead;
@@ -139,7 +139,7 @@ public final class Envelope {
         return result;
     }
 
-    private Opening decrypt(int wireVersion, Keyring.Key key, byte[] bytes, int offset, int sealedLength) {
+    private OpenResult decrypt(int wireVersion, Keyring.Key key, byte[] bytes, int offset, int sealedLength) {
         try {
             return wireVersion == 1
                     ? one.open(key, bytes, offset, sealedLength, plain, STAMP_BYTES)

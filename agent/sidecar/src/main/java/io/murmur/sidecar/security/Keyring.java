@@ -59,17 +59,17 @@ public final class Keyring {
     }
 
     /** Returns the key ids in order, the primary key's first. */
-    public List<Integer> numbers() {
+    public List<Integer> keyIds() {
         return keys.stream().map(Key::id).toList();
     }
 
     /** Returns the id of a key given in Base64. */
-    public static int number(String encoded) {
+    public static int keyId(String encoded) {
         return key(decode(encoded)).id;
     }
 
     /** Formats a key id as four hex digits. */
-    public static String text(int id) {
+    public static String formatId(int id) {
         return HexFormat.of().toHexDigits((short) id);
     }
 

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.security;
 
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * seal   public key 32 bytes, signature of the content hash 64 bytes
  * </pre>
  */
-public final class OwnerKey implements Signer, OwnSignature {
+public final class OwnerKey implements Signer, VoteSigner {
     /** The length of the secret from which a key pair is derived. */
     public static final int SECRET_BYTES = Ed25519.SECRET_KEY_SIZE;
 
@@ -71,7 +71,7 @@ public final class OwnerKey implements Signer, OwnSignature {
     }
 
     /** Returns the signer that an entry's seal names, or null if it has no Ed25519 seal. Does not verify the seal. */
-    public static @Nullable Writer sealerOf(Entry entry, Hasher hasher) {
+    public static @Nullable Writer signerOf(Entry entry, Hasher hasher) {
         int length = entry.sealLength();
         return length == SEAL_BYTES || SharedSeal.isSharedLength(length)
                 ? Writer.of(identityOf(entry.seal(), 0, hasher))

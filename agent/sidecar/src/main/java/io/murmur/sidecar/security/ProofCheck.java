@@ -20,7 +20,7 @@ public final class ProofCheck {
      *
      * @param holds whether the proof supports the claim
      */
-    public record Finding(boolean holds, String words) {}
+    public record Finding(boolean holds, String message) {}
 
     /**
      * Verifies the claim that a key is present, deleted or absent.
@@ -31,7 +31,7 @@ public final class ProofCheck {
      */
     public static Finding check(Scope scope, byte[] key, String proof, @Nullable String entry, Hash root) {
         Hasher hasher = new Hasher();
-        Hash keyHash = scope.place(key, hasher);
+        Hash keyHash = scope.position(key, hasher);
         byte[] proofBytes;
         byte[] entryBytes;
         try {

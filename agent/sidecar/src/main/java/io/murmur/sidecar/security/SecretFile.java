@@ -24,7 +24,7 @@ public final class SecretFile {
      * allowed, so that agents of different users can share it. So is any file on a read-only file system: Kubernetes
      * and Docker mount secrets that way, visible only to the container and with permissions that cannot be changed.
      */
-    public static String flaw(Path file) throws IOException {
+    public static String permissionError(Path file) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix") || isReadOnly(file)) {
             return "";
         }

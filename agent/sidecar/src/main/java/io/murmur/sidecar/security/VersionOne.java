@@ -54,26 +54,26 @@ final class VersionOne {
     }
 
     /** Decrypts a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain} at offset {@code plainAt}. */
-    Opening open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain, int plainAt)
+    OpenResult open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain, int plainAt)
             throws GeneralSecurityException {
         long sender = (long) Gcm.LONGS.get(bytes, offset + SESSION_AT);
         long count = (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;
         ReplayWindow window = windows.get(sender);
         if (window != null && !window.admits(count)) {
-            return Opening.REPLAYED;
+            return OpenResult.REPLAYED;
         }
         try {
             init(decryptor, Cipher.DECRYPT_MODE, key, bytes, offset);
             decryptor.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, plainAt);
         } catch (AEADBadTagException e) {
-            return Opening.FORGED;
+            return OpenResult.FORGED;
         }
         if (window == null) {
             window = new ReplayWindow();
             windows.put(sender, window);
         }
         window.markSeen(count);
-        return Opening.OPENED;
+        return OpenResult.OPENED;
     }
 
     private void init(Cipher cipher, int mode, Keyring.Key key, byte[] header, int offset)

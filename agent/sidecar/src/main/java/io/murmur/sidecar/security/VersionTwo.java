@@ -83,7 +83,7 @@ final class VersionTwo {
     }
 
     /** Decrypts a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain}, stamp first. */
-    Opening open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain) throws GeneralSecurityException {
+    OpenResult open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain) throws GeneralSecurityException {
         long saltLow = (long) Gcm.LONGS.get(bytes, offset + SALT_AT + 8);
         Sender sender = new Sender(key.id(), (long) Gcm.LONGS.get(bytes, offset + SALT_AT), saltLow);
         long count = (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;
@@ -92,20 +92,20 @@ final class VersionTwo {
         if (session == null) {
             session = new Session(derivation(key).derive(bytes, offset + SALT_AT), new ReplayWindow());
         } else if (!session.window.admits(count)) {
-            return Opening.REPLAYED;
+            return OpenResult.REPLAYED;
         }
         Cipher decryptor = decryptor((int) saltLow & (CIPHERS - 1));
         try {
             init(decryptor, Cipher.DECRYPT_MODE, session.key, bytes, offset);
             decryptor.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, 0);
         } catch (AEADBadTagException e) {
-            return Opening.FORGED;
+            return OpenResult.FORGED;
         }
         if (!known) {
             sessions.put(sender, session);
         }
         session.window.markSeen(count);
-        return Opening.OPENED;
+        return OpenResult.OPENED;
     }
 
     private void init(Cipher cipher, int mode, SecretKeySpec key, byte[] header, int offset)

@@ -25,7 +25,7 @@ public final class VoteSignatures implements SignatureCheck {
     private record Signed(Bytes publicKey, Hash subject, Bytes signature) {}
 
     @Override
-    public boolean isBy(Bytes publicKey, Hash subject, Bytes signature) {
+    public boolean verify(Bytes publicKey, Hash subject, Bytes signature) {
         if (publicKey.length() != Ed25519.PUBLIC_KEY_SIZE || signature.length() != Ed25519.SIGNATURE_SIZE) {
             return false;
         }

@@ -30,7 +30,7 @@ public final class WrappedKey {
     private WrappedKey() {}
 
     /** Wraps a key, given in Base64, under a keyring's primary key. */
-    public static byte[] seal(Keyring ring, String key, SecureRandom random) {
+    public static byte[] wrap(Keyring ring, String key, SecureRandom random) {
         Keyring.Key primary = ring.keys().getFirst();
         byte[] salt = new byte[SessionKeys.SALT_BYTES];
         random.nextBytes(salt);
@@ -47,21 +47,21 @@ public final class WrappedKey {
     }
 
     /** Returns the id of the wrapping key. */
-    public static int sealedUnder(byte[] wrapped) {
+    public static int wrappingKeyId(byte[] wrapped) {
         return (short) Gcm.SHORTS.get(wrapped, 0) & 0xFFFF;
     }
 
     /** Unwraps a key. Returns it in Base64, or null if no key in the keyring decrypts it. */
-    public static @Nullable String open(Keyring ring, byte[] wrapped) {
+    public static @Nullable String unwrap(Keyring ring, byte[] wrapped) {
         for (Keyring.Key key : ring.keys()) {
-            if (wrapped.length == BYTES && key.id() == sealedUnder(wrapped)) {
-                return open(ring, key, wrapped);
+            if (wrapped.length == BYTES && key.id() == wrappingKeyId(wrapped)) {
+                return unwrap(ring, key, wrapped);
             }
         }
         return null;
     }
 
-    private static @Nullable String open(Keyring ring, Keyring.Key wrappingKey, byte[] wrapped) {
+    private static @Nullable String unwrap(Keyring ring, Keyring.Key wrappingKey, byte[] wrapped) {
         try {
             byte[] sealed = Arrays.copyOfRange(wrapped, SEALED_AT, BYTES);
             return Base64.getEncoder()

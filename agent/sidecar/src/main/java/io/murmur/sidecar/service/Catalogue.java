@@ -68,8 +68,8 @@ public final class Catalogue implements Observer {
     }
 
     @Override
-    public void shown() {
-        indexes.forEach(PublishedIndex::shown);
+    public void viewPublished() {
+        indexes.forEach(PublishedIndex::viewPublished);
         synchronized (this) {
             if (!changed) {
                 return;

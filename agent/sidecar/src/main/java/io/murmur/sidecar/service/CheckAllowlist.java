@@ -41,7 +41,7 @@ record CheckAllowlist(List<String> allowed, Predicate<InetAddress> isLocal) {
         String host = check.host();
         boolean local = host.isEmpty()
                 || host.equals(LOCALHOST)
-                || (IpLiteral.isOne(host) && isLocal.test(InetAddress.ofLiteral(host)));
+                || (IpLiteral.isAddress(host) && isLocal.test(InetAddress.ofLiteral(host)));
         return local || allowed.contains(host)
                 ? null
                 : "a check may contact only this host and those in services.reach, not " + host;

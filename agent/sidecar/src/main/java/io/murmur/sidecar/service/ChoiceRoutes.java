@@ -1,7 +1,7 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.protocol.choice.AgentChoice;
-import io.murmur.protocol.choice.ChoiceWish;
+import io.murmur.protocol.choice.AgentSelector;
+import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.event.Audience;
@@ -11,7 +11,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Parameter.Choice;
 import io.murmur.sidecar.http.Parameter.Range;
@@ -34,9 +34,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The route that chooses agents for a task. */
-public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
+public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
     private static final Parameter COUNT =
-            new Parameter("count", false, "The number of agents to choose.", new Range(1, ChoiceWish.COUNT_MAX), "1");
+            new Parameter("count", false, "The number of agents to choose.", new Range(1, SelectionRequest.COUNT_MAX), "1");
     private static final Parameter BY = Parameter.query(
             "by",
             "The ranking criteria: `load`, `latency` or both, comma-separated and optionally weighted, such as"
@@ -55,36 +55,36 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(Route.get("/v1/choose", this::choose)
-                .does("Chooses agents for a task. All agents with the same state and members make the same choice.")
-                .takes(COUNT, BY, SPREAD, TASK, TagRoutes.ZONE, TagRoutes.WHERE)
-                .tells(ChosenAgentsDocument.class));
+                .summary("Chooses agents for a task. All agents with the same state and members make the same choice.")
+                .parameters(COUNT, BY, SPREAD, TASK, TagRoutes.ZONE, TagRoutes.WHERE)
+                .responds(ChosenAgentsDocument.class));
     }
 
     private ApiResponse choose(ApiRequest request) throws ApiException {
         Map<Criterion, Integer> weights = weights(request.text(BY));
         String task = request.text(TASK);
         boolean spread = request.choice(SPREAD).equals("zone");
-        ChoiceWish wish = new ChoiceWish(request.number(COUNT), weights, spread, task == null ? "" : task);
+        SelectionRequest wish = new SelectionRequest(request.number(COUNT), weights, spread, task == null ? "" : task);
         Audience audience = TagRoutes.audience(request);
         View view = node.view();
         List<Member> members =
                 Where.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
 
-        List<ChosenDocument> chosen = AgentChoice.of(members, tags.services()::condition, wish).stream()
+        List<ChosenDocument> chosen = AgentSelector.of(members, tags.services()::condition, wish).stream()
                 .map(agent -> document(agent, wish))
                 .toList();
         String root = view.state().root(new Hasher()).hex();
         return ApiResponse.json(200, new ChosenAgentsDocument(chosen, members.size(), root));
     }
 
-    private static ChosenDocument document(RankedAgent agent, ChoiceWish wish) {
+    private static ChosenDocument document(RankedAgent agent, SelectionRequest wish) {
         Member member = agent.member();
         List<ScoreDocument> why = new ArrayList<>();
         agent.scores(wish)
                 .forEach((criterion, score) ->
                         why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), fraction(score))));
         return new ChosenDocument(
-                Documents.hex(member.id()),
+                Encodings.hex(member.id()),
                 member.name(),
                 member.zone().label(),
                 Addresses.text(member.address()),
@@ -102,11 +102,11 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
             Matcher weighted = WEIGHTED.matcher(part.strip());
             int weight = !weighted.matches() ? 0 : weighted.group(2) == null ? 1 : Integer.parseInt(weighted.group(2));
             if (weight < 1
-                    || weight > ChoiceWish.WEIGHT_MAX
+                    || weight > SelectionRequest.WEIGHT_MAX
                     || weights.put(Criterion.valueOf(weighted.group(1).toUpperCase(Locale.ROOT)), weight) != null) {
                 throw new ApiException(
                         Problem.badRequest("by must be load, latency or both, each once, with weights from 1 to "
-                                + ChoiceWish.WEIGHT_MAX + " such as load:3,latency"));
+                                + SelectionRequest.WEIGHT_MAX + " such as load:3,latency"));
             }
         }
         return weights;

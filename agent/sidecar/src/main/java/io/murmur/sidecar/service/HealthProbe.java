@@ -28,9 +28,9 @@ final class HealthProbe {
         FutureTask<CheckResult> task = new FutureTask<>(() -> probe(service));
         Thread.ofVirtual().name("murmur-check").start(task);
         try {
-            return task.get(check.limit().nanos(), TimeUnit.NANOSECONDS);
+            return task.get(check.timeout().nanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            return CheckResult.unhealthy("took longer than " + check.limit());
+            return CheckResult.unhealthy("took longer than " + check.timeout());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             return CheckResult.unhealthy(reason(cause == null ? e : cause));
@@ -59,12 +59,12 @@ final class HealthProbe {
     private static CheckResult http(CheckSpec check) throws IOException {
         URI address = URI.create(check.http());
         if ("https".equalsIgnoreCase(address.getScheme())) {
-            TrustedCertificates.addThoseOfTheMachine();
+            TrustedCertificates.addSystemAuthorities();
         }
         if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
             return CheckResult.unhealthy("no address of HTTP");
         }
-        int millis = (int) Math.max(1, check.limit().nanos() / 1_000_000);
+        int millis = (int) Math.max(1, check.timeout().nanos() / 1_000_000);
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(millis);
         connection.setReadTimeout(millis);
@@ -82,7 +82,7 @@ final class HealthProbe {
         HostPort address = HostPort.parse(check.tcp());
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
-                    Math.max(1, check.limit().nanos() / 1_000_000));
+                    Math.max(1, check.timeout().nanos() / 1_000_000));
             return CheckResult.HEALTHY;
         }
     }

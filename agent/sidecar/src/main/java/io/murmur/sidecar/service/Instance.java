@@ -65,7 +65,7 @@ public record Instance(
     /** Decodes an instance, or returns null if the value is malformed. */
     static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
         EntryFields facts = EntryFields.read(value);
-        if (facts == null || !IpLiteral.isOne(facts.value("address"))) {
+        if (facts == null || !IpLiteral.isAddress(facts.value("address"))) {
             return null;
         }
         try {
@@ -76,7 +76,7 @@ public record Instance(
                     Integer.parseInt(facts.value("port")),
                     facts.tags(),
                     check(facts));
-            spec.requireWhole();
+            spec.requireComplete();
             return new Instance(
                     owner,
                     facts.value("agent"),

@@ -4,7 +4,7 @@ import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.MachineLoad;
-import io.murmur.sidecar.node.NetworkWatch.Answered;
+import io.murmur.sidecar.node.NetworkWatch.RoundTrip;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.publish.Publisher;
 
@@ -27,14 +27,14 @@ public final class LoadReport {
         Entry entry = publisher.current(AgentCondition.NAME);
         AgentCondition published = entry == null ? null : AgentCondition.read(entry);
         AgentCondition sample = AgentCondition.of(Math.max(0, MachineLoad.now()), latencyNanos());
-        AgentCondition next = published == null || sample.isNews(published) ? sample : published;
+        AgentCondition next = published == null || sample.differsFrom(published) ? sample : published;
         var _ = publisher.publish(AgentCondition.NAME, Bytes.of(next.encode()), OwnLifetime.ofMetadata(node.config()));
     }
 
     /** Returns the median round-trip time of the recent exchanges. */
     private long latencyNanos() {
-        long[] nanos = node.network().seen().answered().stream()
-                .mapToLong(Answered::nanos)
+        long[] nanos = node.network().snapshot().answered().stream()
+                .mapToLong(RoundTrip::nanos)
                 .sorted()
                 .toArray();
         return nanos.length == 0 ? 0 : nanos[nanos.length / 2];

@@ -6,7 +6,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.publish.Publisher;
-import io.murmur.sidecar.service.ServiceRefusal.Reason;
+import io.murmur.sidecar.service.RegistrationException.Reason;
 import io.murmur.sidecar.transport.Addresses;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -57,7 +57,7 @@ final class LocalServices implements AutoCloseable {
         }
 
         private String entryName() {
-            return Catalogue.entryName(spec.name(), spec.ownId());
+            return Catalogue.entryName(spec.name(), spec.effectiveId());
         }
 
         private boolean isProbed() {
@@ -66,7 +66,7 @@ final class LocalServices implements AutoCloseable {
 
         /** Returns whether the service is published before its first check finishes. */
         private boolean isSlow() {
-            return isProbed() && spec.check().limit().nanos() > FIRST_CHECK_NANOS_MAX;
+            return isProbed() && spec.check().timeout().nanos() > FIRST_CHECK_NANOS_MAX;
         }
 
         private void complete(@Nullable Outcome outcome, @Nullable Throwable failure) {
@@ -89,15 +89,15 @@ final class LocalServices implements AutoCloseable {
      *
      * @return the outcome of the write that follows the first check; null if the entry is already up to date
      */
-    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
+    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws RegistrationException {
         if (!services.containsKey(service.label()) && !hasCapacity()) {
-            throw new ServiceRefusal(
+            throw new RegistrationException(
                     Reason.LIMIT, "an agent can have at most " + ServiceConfig.SERVICES_MAX + " services");
         }
         Registration before = services.get(service.label());
         Registration registration = add(service, true);
         return registration.published.whenComplete((outcome, failure) -> {
-            if (failure != null || outcome instanceof Outcome.Refused) {
+            if (failure != null || outcome instanceof Outcome.Rejected) {
                 rollBack(registration, before);
             }
         });

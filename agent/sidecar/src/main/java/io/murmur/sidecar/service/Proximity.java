@@ -22,7 +22,7 @@ final class Proximity {
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final Comparator<Instance> BY_ID = Comparator.comparingLong(Instance::owner)
-            .thenComparing(instance -> instance.spec().ownId());
+            .thenComparing(instance -> instance.spec().effectiveId());
 
     private final Node node;
     private volatile RoundTrips roundTrips = new RoundTrips(Long.MIN_VALUE, Map.of());
@@ -75,7 +75,7 @@ final class Proximity {
             return last.nanos;
         }
         Map<Long, Long> nanos = new HashMap<>();
-        for (NetworkWatch.Answered answered : node.network().seen().answered()) {
+        for (NetworkWatch.RoundTrip answered : node.network().snapshot().answered()) {
             nanos.merge(answered.peer(), answered.nanos(), Math::min);
         }
         roundTrips = new RoundTrips(now, nanos);

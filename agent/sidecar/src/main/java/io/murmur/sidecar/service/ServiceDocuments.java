@@ -1,12 +1,12 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.CheckSpec;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents for services and tags. As in {@link Documents}, their comments become the API's descriptions. */
+/** The JSON documents for services and tags. As in {@link Encodings}, their comments become the API's descriptions. */
 public final class ServiceDocuments {
     private ServiceDocuments() {}
 
@@ -61,12 +61,12 @@ public final class ServiceDocuments {
             @Nullable Map<String, String> tags) {
         static InstanceDocument of(Instance instance) {
             return new InstanceDocument(
-                    instance.spec().ownId(),
+                    instance.spec().effectiveId(),
                     instance.spec().address(),
                     instance.spec().port(),
                     instance.healthy(),
                     instance.healthy() ? null : instance.health().reason(),
-                    Documents.hex(instance.owner()),
+                    Encodings.hex(instance.owner()),
                     instance.agent(),
                     instance.zone().label(),
                     instance.spec().check().equals(CheckSpec.NONE)

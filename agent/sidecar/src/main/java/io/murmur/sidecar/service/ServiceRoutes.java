@@ -16,7 +16,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.LatestValueStream;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Parameter.Choice;
@@ -75,42 +75,42 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/services", request -> list())
-                        .does("Lists the services of the swarm.")
-                        .tells(ServicesDocument.class),
+                        .summary("Lists the services of the swarm.")
+                        .responds(ServicesDocument.class),
                 Route.get("/v1/services/{service}", request -> lookUp(name(request), search(request)))
-                        .does("Returns the instances of a service.")
-                        .takes(TagRoutes.WHERE, HEALTH, ORDER, MOST)
-                        .tells(InstancesDocument.class),
+                        .summary("Returns the instances of a service.")
+                        .parameters(TagRoutes.WHERE, HEALTH, ORDER, MOST)
+                        .responds(InstancesDocument.class),
                 Route.get("/v1/services/{service}/watch", this::watch)
-                        .does("Watches the instances of a service, as server-sent events.")
-                        .takes(TagRoutes.WHERE, HEALTH, ORDER, MOST)
-                        .tells(new Route.Event(
+                        .summary("Watches the instances of a service, as server-sent events.")
+                        .parameters(TagRoutes.WHERE, HEALTH, ORDER, MOST)
+                        .responds(new Route.Event(
                                 "service",
                                 "The service's instances. Sent immediately, and again after each change.",
                                 InstancesDocument.class))
-                        .refuses(WATCHERS),
+                        .problems(WATCHERS),
                 Route.put("/v1/services/{service}", this::register)
-                        .does("Registers or replaces a service at this agent.")
-                        .reads(RegistrationDocument.class)
-                        .tells(InstanceDocument.class)
+                        .summary("Registers or replaces a service at this agent.")
+                        .requestBody(RegistrationDocument.class)
+                        .responds(InstanceDocument.class)
                         .writesEntries()
-                        .refuses(REACH, FILE, SERVICES),
+                        .problems(REACH, FILE, SERVICES),
                 Route.delete("/v1/services/{service}", this::deregister)
-                        .does("Deregisters a service.")
-                        .takes(ID)
-                        .tells(204, "", null)
+                        .summary("Deregisters a service.")
+                        .parameters(ID)
+                        .responds(204, "", null)
                         .writesEntries()
-                        .refuses(NOT_FOUND, FILE),
+                        .problems(NOT_FOUND, FILE),
                 Route.post("/v1/services/{service}/beat", this::beat)
-                        .does("Sends a heartbeat for a service with a `ttl` check.")
-                        .takes(ID)
-                        .tells(204, "", null)
-                        .refuses(NOT_FOUND),
+                        .summary("Sends a heartbeat for a service with a `ttl` check.")
+                        .parameters(ID)
+                        .responds(204, "", null)
+                        .problems(NOT_FOUND),
                 Route.get("/v1/targets", this::targets)
-                        .does("Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`.")
-                        .takes(SERVICE)
-                        .tellsListOf(TargetDocument.class)
-                        .refuses(ProblemKind.JOINING));
+                        .summary("Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`.")
+                        .parameters(SERVICE)
+                        .respondsWithListOf(TargetDocument.class)
+                        .problems(ProblemKind.JOINING));
     }
 
     // --- lookups ----------------------------------------------------------------------------------------------------
@@ -173,9 +173,9 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
     private TargetDocument target(Instance instance) {
         Map<String, String> labels = new TreeMap<>();
         labels.put("__meta_murmur_service", instance.spec().name());
-        labels.put("__meta_murmur_service_id", instance.spec().ownId());
+        labels.put("__meta_murmur_service_id", instance.spec().effectiveId());
         labels.put("__meta_murmur_agent", instance.agent());
-        labels.put("__meta_murmur_agent_id", Documents.hex(instance.owner()));
+        labels.put("__meta_murmur_agent_id", Encodings.hex(instance.owner()));
         labels.put("__meta_murmur_zone", instance.zone().label());
         labels.put("__meta_murmur_healthy", Boolean.toString(instance.healthy()));
         Map<String, String> tags = new TreeMap<>(services.tags(instance.owner()).values());
@@ -201,8 +201,8 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
     private ApiResponse register(ApiRequest request) throws ApiException {
         ServiceSpec service = read(request);
         try {
-            entries.made(services.register(service));
-        } catch (ServiceRefusal e) {
+            entries.awaitWrite(services.register(service));
+        } catch (RegistrationException e) {
             throw toApiException(e);
         }
         for (Instance instance : services.localInstances()) {
@@ -229,9 +229,9 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
             if (deletion == null) {
                 throw new ApiException(Problem.notFound("this agent has no service " + label(request)));
             }
-            entries.made(deletion);
-            return ApiResponse.nothing();
-        } catch (ServiceRefusal e) {
+            entries.awaitWrite(deletion);
+            return ApiResponse.noContent();
+        } catch (RegistrationException e) {
             throw toApiException(e);
         }
     }
@@ -240,10 +240,10 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         if (!services.heartbeat(label(request))) {
             throw new ApiException(Problem.notFound("this agent has no service " + label(request) + " with a ttl"));
         }
-        return ApiResponse.nothing();
+        return ApiResponse.noContent();
     }
 
-    private static ApiException toApiException(ServiceRefusal e) {
+    private static ApiException toApiException(RegistrationException e) {
         ProblemKind kind = switch (e.reason()) {
             case REACH -> REACH;
             case FILE -> FILE;

@@ -13,7 +13,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.publish.Liveness;
 import io.murmur.sidecar.publish.Publisher;
-import io.murmur.sidecar.service.ServiceRefusal.Reason;
+import io.murmur.sidecar.service.RegistrationException.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -140,24 +140,24 @@ public final class Services implements Feature {
      *
      * @return the outcome of the write; null if the entry is already up to date
      */
-    public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
+    public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws RegistrationException {
         String rejection = CheckAllowlist.of(node.config().services().reach()).rejection(service.check());
         if (rejection != null) {
-            throw new ServiceRefusal(Reason.REACH, rejection);
+            throw new RegistrationException(Reason.REACH, rejection);
         }
         requireNotFromFile(service.label());
         return local.register(service);
     }
 
     /** Deregisters a service. Returns the outcome of the deletion, or null if the agent has no such service. */
-    public @Nullable CompletableFuture<@Nullable Outcome> deregister(String label) throws ServiceRefusal {
+    public @Nullable CompletableFuture<@Nullable Outcome> deregister(String label) throws RegistrationException {
         requireNotFromFile(label);
         return local.deregister(label);
     }
 
-    private void requireNotFromFile(String label) throws ServiceRefusal {
+    private void requireNotFromFile(String label) throws RegistrationException {
         if (local.isFromFile(label)) {
-            throw new ServiceRefusal(
+            throw new RegistrationException(
                     Reason.FILE,
                     label + " is defined in the configuration file: change it there and run `murmur reload`");
         }
@@ -179,7 +179,7 @@ public final class Services implements Feature {
     }
 
     /** Changes this agent's tags, until it restarts or a reload changes {@code agent.tags}. */
-    public synchronized CompletableFuture<@Nullable Outcome> retag(UnaryOperator<Tags> change) {
+    public synchronized CompletableFuture<@Nullable Outcome> updateTags(UnaryOperator<Tags> change) {
         Tags next = change.apply(tags);
         tags = next;
         return next.isEmpty()
@@ -227,7 +227,7 @@ public final class Services implements Feature {
         }
         local.applyConfig(configured(now));
         if (before == null || !before.agent().tags().equals(now.agent().tags())) {
-            var _ = retag(_ -> now.agent().tags());
+            var _ = updateTags(_ -> now.agent().tags());
         }
     }
 
@@ -243,7 +243,7 @@ public final class Services implements Feature {
                 local.restore(last);
             } else if (!labels.contains(last.spec().label())) {
                 var _ = publisher.withdraw(
-                        Catalogue.entryName(last.spec().name(), last.spec().ownId()));
+                        Catalogue.entryName(last.spec().name(), last.spec().effectiveId()));
             }
         }
     }
@@ -252,7 +252,7 @@ public final class Services implements Feature {
         List<ServiceSpec> all = new ArrayList<>(config.services().register());
         if (config.services().metrics()) {
             HostPort endpoint = HostPort.parse(config.telemetry().prometheus());
-            boolean wildcard = List.of("0.0.0.0", "::").contains(endpoint.host()) || !IpLiteral.isOne(endpoint.host());
+            boolean wildcard = List.of("0.0.0.0", "::").contains(endpoint.host()) || !IpLiteral.isAddress(endpoint.host());
             all.add(new ServiceSpec(
                     AGENTS, "", wildcard ? "" : endpoint.host(), endpoint.port(), Tags.NONE, ServiceSpec.NONE.check()));
         }

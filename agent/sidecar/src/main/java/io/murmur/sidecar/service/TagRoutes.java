@@ -32,25 +32,25 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/tags", request -> document())
-                        .does("Returns this agent's tags.")
-                        .tells(TagsDocument.class),
+                        .summary("Returns this agent's tags.")
+                        .responds(TagsDocument.class),
                 Route.put("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
                             String value =
                                     TextFile.withoutMark(text(request.body())).strip();
                             return change(tags -> tags.with(name, value));
                         })
-                        .does(
+                        .summary(
                                 "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`.")
-                        .readsBytes()
-                        .tells(TagsDocument.class)
+                        .binaryRequestBody()
+                        .responds(TagsDocument.class)
                         .writesEntries(),
                 Route.delete("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
                             return change(tags -> tags.without(name));
                         })
-                        .does("Removes a tag from this agent.")
-                        .tells(TagsDocument.class)
+                        .summary("Removes a tag from this agent.")
+                        .responds(TagsDocument.class)
                         .writesEntries());
     }
 
@@ -68,7 +68,7 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
     /** Returns the agents that a request selects. */
     public static Audience audience(ApiRequest request) throws ApiException {
         String zone = request.text(ZONE);
-        if (zone != null && (zone.isEmpty() || !Zone.isOne(zone))) {
+        if (zone != null && (zone.isEmpty() || !Zone.isValid(zone))) {
             throw new ApiException(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
         }
         var _ = where(request); // validates the conditions
@@ -86,7 +86,7 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
 
     private ApiResponse change(UnaryOperator<Tags> change) throws ApiException {
         try {
-            entries.made(services.retag(change));
+            entries.awaitWrite(services.updateTags(change));
             return document();
         } catch (IllegalArgumentException e) {
             throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));

@@ -21,6 +21,6 @@ final class AddressCodec {
     static Address read(byte[] bytes) {
         RecordReader in = new RecordReader(Bytes.of(bytes));
         Address address = new Address(in.u64(), in.u64(), in.u16());
-        return in.isWhole() ? address : new Address(0, 0, 0);
+        return in.isComplete() ? address : new Address(0, 0, 0);
     }
 }

@@ -102,7 +102,7 @@ final class Saver {
             notifyAll();
         }
         if (slow) {
-            troubles.begin(
+            troubles.raise(
                     Trouble.STORE,
                     "the disk of " + dataDir.path()
                             + " has not responded for several seconds; the agent keeps running and will save when it does");
@@ -267,7 +267,7 @@ final class Saver {
         synchronized (this) {
             failures = 0;
         }
-        troubles.end(Trouble.STORE, "saving to " + dataDir.path() + " works again");
+        troubles.clear(Trouble.STORE, "saving to " + dataDir.path() + " works again");
     }
 
     private void fail(Round round, Exception e) {
@@ -282,7 +282,7 @@ final class Saver {
             failures++;
         }
         if (round.phase == Phase.RUNNING) {
-            troubles.begin(
+            troubles.raise(
                     Trouble.STORE,
                     "cannot save to " + dataDir.path() + ": " + cause
                             + "; the agent keeps running and retries until the disk is fixed");

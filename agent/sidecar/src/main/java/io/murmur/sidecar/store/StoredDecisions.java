@@ -20,7 +20,7 @@ final class StoredDecisions implements DecisionStore {
     private final Map<String, byte[]> kept;
     private Map<String, byte[]> changed = new HashMap<>();
     /**
-     * By name, the change that a failed {@link #keep} is waiting for. Its retry must not wait for later, unrelated
+     * By name, the change that a failed {@link #persist} is waiting for. Its retry must not wait for later, unrelated
      * changes.
      */
     private final Map<String, Long> awaited = new HashMap<>();
@@ -46,14 +46,14 @@ final class StoredDecisions implements DecisionStore {
     }
 
     @Override
-    public synchronized Map<String, Bytes> kept() {
+    public synchronized Map<String, Bytes> readAll() {
         Map<String, Bytes> all = new HashMap<>();
         kept.forEach((name, bytes) -> all.put(name, Bytes.of(bytes)));
         return all;
     }
 
     @Override
-    public boolean keep(Map<String, Bytes> wanted) {
+    public boolean persist(Map<String, Bytes> wanted) {
         long change = change(wanted);
         if (save == null || isDurable(change)) {
             return true;
@@ -71,7 +71,7 @@ final class StoredDecisions implements DecisionStore {
     }
 
     @Override
-    public void keepSoon(Map<String, Bytes> wanted) {
+    public void persistAsync(Map<String, Bytes> wanted) {
         long _ = change(wanted);
     }
 

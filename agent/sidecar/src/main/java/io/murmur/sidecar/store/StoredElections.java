@@ -53,7 +53,7 @@ final class StoredElections implements ElectionStore {
      * configuration.
      */
     @Override
-    public HardState kept(long group, Configuration founding) {
+    public HardState load(long group, Configuration founding) {
         synchronized (lock) {
             byte[] bytes = groups.get(group);
             if (bytes == null) {
@@ -67,7 +67,7 @@ final class StoredElections implements ElectionStore {
     }
 
     @Override
-    public boolean keep(long group, long term, long vote) {
+    public boolean persist(long group, long term, long vote) {
         synchronized (lock) {
             HardState before = stored(group);
             if (!groups.containsKey(group) || before.term() != term || before.vote() != vote) {
@@ -78,7 +78,7 @@ final class StoredElections implements ElectionStore {
     }
 
     @Override
-    public boolean keep(long group, Configuration configuration) {
+    public boolean persist(long group, Configuration configuration) {
         synchronized (lock) {
             HardState before = stored(group);
             if (!groups.containsKey(group) || !before.configuration().equals(configuration)) {
@@ -93,7 +93,7 @@ final class StoredElections implements ElectionStore {
         synchronized (lock) {
             RecordReader in = new RecordReader(Bytes.of(facts.getOrDefault(GROUP, new byte[0])));
             long group = in.u64();
-            return in.isWhole() ? group : 0;
+            return in.isComplete() ? group : 0;
         }
     }
 
@@ -143,7 +143,7 @@ final class StoredElections implements ElectionStore {
             int count = in.u32();
             in.check(count >= 0 && count <= Ids.MAX);
             List<Long> members = in.list(count, RecordReader::u64);
-            if (!in.isWhole()) {
+            if (!in.isComplete()) {
                 return LOST;
             }
             Ids ids = Ids.of(members.stream().mapToLong(Long::longValue).toArray());

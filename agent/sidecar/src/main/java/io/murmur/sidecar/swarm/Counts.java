@@ -7,7 +7,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
@@ -36,7 +36,7 @@ public final class Counts {
         if (key != null) {
             entries.get(key, Scope.SWARM);
         }
-        return switch (Entries.patiently(node.count())) {
+        return switch (Entries.await(node.count())) {
             case Counted.Answered(Census census) -> document(census, key);
             case Counted.Flat _ -> flat(key);
             case Counted.Unanswered _ ->
@@ -55,7 +55,7 @@ public final class Counts {
         return new CountDocument(
                 summary.live(),
                 summary.groups(),
-                Documents.hex(summary.root()),
+                Encodings.hex(summary.root()),
                 share(summary),
                 load(summary),
                 ageMillis(summary, node),
@@ -73,7 +73,7 @@ public final class Counts {
         return new CountDocument(
                 view.roster().live(),
                 1,
-                Documents.hex(root(view)),
+                Encodings.hex(root(view)),
                 null,
                 null,
                 null,

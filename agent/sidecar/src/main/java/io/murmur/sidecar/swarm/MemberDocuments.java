@@ -1,7 +1,7 @@
 package io.murmur.sidecar.swarm;
 
-import static io.murmur.sidecar.http.Documents.hex;
-import static io.murmur.sidecar.http.Documents.lower;
+import static io.murmur.sidecar.http.Encodings.hex;
+import static io.murmur.sidecar.http.Encodings.lower;
 
 import io.murmur.config.Tags;
 import io.murmur.protocol.roster.Member;

@@ -4,7 +4,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
@@ -56,12 +56,12 @@ final class Members {
                     + "; in a hierarchical swarm only agents of the member's group know it"));
         }
         if (node.view().lifecycle() == Lifecycle.SILENT) {
-            throw new ApiException(Entries.silent());
+            throw new ApiException(Entries.duplicateIdentity());
         }
-        if (!Entries.patiently(node.dismiss(member.id()))) {
+        if (!Entries.await(node.dismiss(member.id()))) {
             throw new ApiException(Problem.of(
                     ProblemKind.NOT_DEAD,
-                    member.name() + " is " + Documents.lower(member.status())
+                    member.name() + " is " + Encodings.lower(member.status())
                             + "; only a dead member can be forgotten, stop it first"));
         }
         return MemberDocument.of(member.with(Status.LEFT), node.self().id());

@@ -20,7 +20,7 @@ record NetworkReport(Node node) {
 
     NetworkDocument document() {
         Roster roster = node.view().roster();
-        NetworkWatch.Seen seen = node.network().seen();
+        NetworkWatch.NetworkSnapshot seen = node.network().snapshot();
         Map<String, Integer> members = new TreeMap<>();
         roster.forEach(member -> {
             if (member.status().live()) {
@@ -28,7 +28,7 @@ record NetworkReport(Node node) {
             }
         });
         Map<String, List<Double>> times = new TreeMap<>();
-        for (NetworkWatch.Answered answered : seen.answered()) {
+        for (NetworkWatch.RoundTrip answered : seen.answered()) {
             Member peer = roster.find(answered.peer());
             if (peer != null) {
                 times.computeIfAbsent(peer.zone().label(), _ -> new ArrayList<>())

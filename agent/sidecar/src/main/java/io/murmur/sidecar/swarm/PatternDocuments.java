@@ -2,7 +2,7 @@ package io.murmur.sidecar.swarm;
 
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.roster.Member;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.PatternWatch;
 import java.util.List;
@@ -44,10 +44,10 @@ public final class PatternDocuments {
                     pattern.kind().word(),
                     pattern.subject(),
                     pattern.agents(),
-                    Documents.hex(pattern.example()),
+                    Encodings.hex(pattern.example()),
                     member == null ? "" : member.name(),
                     current.since().toString(),
-                    PatternWatch.words(pattern));
+                    PatternWatch.describe(pattern));
         }
     }
 }

@@ -46,14 +46,14 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
     private List<Route> countRoutes() {
         return List.of(
                 Route.get("/v1/count", request -> ApiResponse.json(200, counts.count(null)))
-                        .does("Counts the agents in the swarm.")
-                        .tells(CountDocument.class)
-                        .refuses(UNCOUNTED, BUSY, NOT_RUNNING),
+                        .summary("Counts the agents in the swarm.")
+                        .responds(CountDocument.class)
+                        .problems(UNCOUNTED, BUSY, NOT_RUNNING),
                 Route.get("/v1/count/{key}", request -> ApiResponse.json(200, counts.count(keys.forRead(request))))
-                        .does("Counts the agents in the swarm, and those that have an entry.")
-                        .takes(WRITERS)
-                        .tells(CountDocument.class)
-                        .refuses(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING));
+                        .summary("Counts the agents in the swarm, and those that have an entry.")
+                        .parameters(WRITERS)
+                        .responds(CountDocument.class)
+                        .problems(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING));
     }
 
     private List<Route> memberRoutes() {
@@ -62,39 +62,39 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
                                 "/v1/members",
                                 request -> ApiResponse.json(
                                         200, new Members(node).list(services, TagRoutes.where(request))))
-                        .does("Lists the members that this agent knows.")
-                        .takes(TagRoutes.WHERE)
-                        .tells(MembersDocument.class),
+                        .summary("Lists the members that this agent knows.")
+                        .parameters(TagRoutes.WHERE)
+                        .responds(MembersDocument.class),
                 Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).document()))
-                        .does("Returns this agent's network observations and protocol settings.")
-                        .tells(NetworkDocument.class),
+                        .summary("Returns this agent's network observations and protocol settings.")
+                        .responds(NetworkDocument.class),
                 Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))
-                        .does("Lists the patterns of collective behaviour in the swarm.")
-                        .tells(PatternsDocument.class),
+                        .summary("Lists the patterns of collective behaviour in the swarm.")
+                        .responds(PatternsDocument.class),
                 Route.delete("/v1/members/{id}", this::forget)
-                        .needs(AccessRole.ADMIN)
-                        .does("Forgets a dead member, which then counts as left.")
-                        .tells(MemberDocument.class)
-                        .refuses(NOT_FOUND, NOT_DEAD, IDENTITY, NOT_RUNNING));
+                        .role(AccessRole.ADMIN)
+                        .summary("Forgets a dead member, which then counts as left.")
+                        .responds(MemberDocument.class)
+                        .problems(NOT_FOUND, NOT_DEAD, IDENTITY, NOT_RUNNING));
     }
 
     private List<Route> leaderRoutes(Trees trees) {
         return List.of(
                 Route.get("/v1/tree", request -> ApiResponse.json(200, trees.tree()))
-                        .does("Returns this agent's group and the groups above it.")
-                        .tells(TreeDocument.class)
-                        .refuses(FLAT),
+                        .summary("Returns this agent's group and the groups above it.")
+                        .responds(TreeDocument.class)
+                        .problems(FLAT),
                 Route.get("/v1/leader", request -> ApiResponse.json(200, trees.leader()))
-                        .does("Returns the leader of this agent's group.")
-                        .tells(LeaderDocument.class)
-                        .refuses(FLAT),
+                        .summary("Returns the leader of this agent's group.")
+                        .responds(LeaderDocument.class)
+                        .problems(FLAT),
                 Route.get("/v1/leader/watch", request -> watchLeader(trees))
-                        .does("Watches the leader of this agent's group, as server-sent events.")
-                        .tells(new Event(
+                        .summary("Watches the leader of this agent's group, as server-sent events.")
+                        .responds(new Event(
                                 "leader",
                                 "The leader, its term or this agent's right to act changed. The first event is sent immediately.",
                                 LeaderDocument.class))
-                        .refuses(FLAT, WATCHERS));
+                        .problems(FLAT, WATCHERS));
     }
 
     private ApiResponse forget(ApiRequest request) throws ApiException {
@@ -104,6 +104,6 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
     private ApiResponse watchLeader(Trees trees) throws ApiException {
         trees.leadership(); // throws in a flat swarm, which has no leader
         long heartbeatNanos = node.config().api().heartbeat().nanos();
-        return LatestValueStream.response("leader", heartbeatNanos, node::listen, node::forget, trees::leaderSnapshot);
+        return LatestValueStream.response("leader", heartbeatNanos, node::addLeadershipListener, node::removeLeadershipListener, trees::leaderSnapshot);
     }
 }

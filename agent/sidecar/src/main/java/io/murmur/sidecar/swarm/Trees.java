@@ -9,7 +9,7 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.LatestValueStream.Snapshot;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
@@ -71,7 +71,7 @@ final class Trees {
     private LeaderDocument leader(Leadership leadership) {
         boolean acts = leadership.acts(node.nowNanos());
         return new LeaderDocument(
-                leadership.group() == 0 ? null : Documents.hex(leadership.group()),
+                leadership.group() == 0 ? null : Encodings.hex(leadership.group()),
                 leadership.leader() == 0 ? null : document(leadership.leader(), null),
                 leadership.term(),
                 leadership.leader() == node.self().id(),
@@ -106,11 +106,11 @@ final class Trees {
         boolean leads = membership.state() == ElectionState.LEADER;
         return new GroupDocument(
                 membership.level(),
-                Documents.hex(membership.group()),
+                Encodings.hex(membership.group()),
                 group == null ? "" : group.zone().label(),
                 membership.term(),
                 membership.leader() == 0 ? null : document(membership.leader(), group),
-                Documents.lower(membership.state()),
+                Encodings.lower(membership.state()),
                 acts,
                 acts ? node.wallMillis(membership.actsUntilNanos()) : null,
                 membership.members(),
@@ -124,7 +124,7 @@ final class Trees {
         Contact leader = group.node(0);
         return new GroupDocument(
                 group.level(),
-                Documents.hex(group.group()),
+                Encodings.hex(group.group()),
                 group.zone().label(),
                 group.term(),
                 leader == null ? null : document(leader.id(), group),
@@ -141,7 +141,7 @@ final class Trees {
         return new SummaryDocument(
                 summary.live(),
                 summary.groups(),
-                Documents.hex(summary.root()),
+                Encodings.hex(summary.root()),
                 Counts.share(summary),
                 Counts.load(summary),
                 summary.missing(),
@@ -171,10 +171,10 @@ final class Trees {
         Member member = id == self.id() ? self : roster.find(id);
         if (member != null) {
             return new NodeDocument(
-                    Documents.hex(id), member.name(), Addresses.text(member.address()), id == self.id());
+                    Encodings.hex(id), member.name(), Addresses.text(member.address()), id == self.id());
         }
         Contact contact = group == null ? null : group.node(group.numberOf(id));
         return new NodeDocument(
-                Documents.hex(id), null, contact == null ? null : Addresses.text(contact.address()), false);
+                Encodings.hex(id), null, contact == null ? null : Addresses.text(contact.address()), false);
     }
 }

@@ -15,7 +15,7 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.node.PatternWatch;
 import io.murmur.sidecar.node.View;
-import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.service.Services;
 import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.RequestSignals;
@@ -87,7 +87,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
 
     private static Pipeline pipeline(TelemetryConfig settings, AgentResource agent, Troubles troubles) {
         if (!settings.configuration().isEmpty() || settings.endpoint().startsWith("https:")) {
-            TrustedCertificates.addThoseOfTheMachine();
+            TrustedCertificates.addSystemAuthorities();
         }
         if (!settings.configuration().isEmpty()) {
             return DeclarativePipeline.pipeline(Path.of(settings.configuration()), agent);
@@ -131,7 +131,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     }
 
     /** Starts reporting the node's state, members, decisions and swarm patterns. */
-    public void begin(Node node) {
+    public void start(Node node) {
         telemetry.observeDecisions(node.decisions()::view);
         telemetry.observeState(() -> {
             View view = node.view();
@@ -140,22 +140,22 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         PatternWatch watch = node.patterns();
         telemetry.observePatterns(() ->
                 watch.current().stream().map(PatternWatch.Current::pattern).toList());
-        watch.follows(pattern -> telemetry.patternDetected(now(), pattern));
+        watch.addListener(pattern -> telemetry.patternDetected(now(), pattern));
     }
 
     /** Starts reporting the remaining validity of the agent's passport. */
-    public void passport(LongSupplier secondsLeft) {
+    public void observePassport(LongSupplier secondsLeft) {
         telemetry.observePassport(secondsLeft);
     }
 
     /** Starts reporting service health, handler runs and DNS responses. */
-    public void serves(Services services, Handlers handlers, @Nullable DnsServer dns) {
+    public void observeApplications(Services services, Handlers handlers, @Nullable DnsServer dns) {
         telemetry.observeApplications(() ->
                 new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
     }
 
     private static Set<AgentTrouble> kinds(Troubles troubles) {
-        return troubles.now().stream()
+        return troubles.active().stream()
                 .flatMap(report -> Stream.ofNullable(kind(report.trouble())))
                 .collect(Collectors.toSet());
     }
@@ -192,17 +192,17 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     }
 
     @Override
-    public void unsent(int bytes) {
+    public void sendDropped(int bytes) {
         telemetry.tally().unsent(Loss.OVERFLOW);
     }
 
     @Override
-    public void overrun(int bytes) {
+    public void receiveDropped(int bytes) {
         telemetry.tally().dropped(bytes, Loss.OVERFLOW);
     }
 
     @Override
-    public void received(Opening opening, int bytes) {
+    public void received(OpenResult opening, int bytes) {
         switch (opening) {
             case OPENED -> telemetry.tally().received(bytes);
             case MALFORMED -> telemetry.tally().dropped(bytes, Loss.SHORT);

@@ -86,7 +86,7 @@ final class ExportHealth implements ExportListener {
             sinceNanos = startNanos;
             lostBefore = before;
         }
-        troubles.begin(
+        troubles.raise(
                 Trouble.TELEMETRY,
                 "cannot export telemetry to " + receiver + kind.path() + ": " + reason
                         + ". The agent keeps running and retries");
@@ -99,7 +99,7 @@ final class ExportHealth implements ExportListener {
         rejectedNanos.values().removeIf(lastNanos -> now - lastNanos > REJECTION_TTL_NANOS);
         if (down && kind == Kind.METRICS && rejectedNanos.isEmpty()) {
             down = false;
-            troubles.end(
+            troubles.clear(
                     Trouble.TELEMETRY,
                     "telemetry export to " + receiver + " recovered after " + time(Duration.ofNanos(now - sinceNanos))
                             + "; " + lost(undelivered + dropped - lostBefore));

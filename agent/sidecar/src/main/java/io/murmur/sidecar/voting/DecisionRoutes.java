@@ -55,80 +55,80 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, R
     private List<Route> questionRoutes() {
         return List.of(
                 Route.get("/v1/questions", request -> ApiResponse.json(200, questions.list()))
-                        .does("Lists the open questions, recent results, and the voters.")
-                        .tells(QuestionsDocument.class)
-                        .refuses(NO_AUTHORITY),
+                        .summary("Lists the open questions, recent results, and the voters.")
+                        .responds(QuestionsDocument.class)
+                        .problems(NO_AUTHORITY),
                 Route.post(
                                 "/v1/questions",
                                 request -> ApiResponse.json(201, questions.ask(request.body(), request.creation())))
-                        .does("Asks the voters a question.")
-                        .reads(AskDocument.class)
-                        .tells(201, "application/json", QuestionDocument.class)
+                        .summary("Asks the voters a question.")
+                        .requestBody(AskDocument.class)
+                        .responds(201, "application/json", QuestionDocument.class)
                         .writesEntries()
-                        .refuses(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
+                        .problems(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
                 Route.get(
                                 "/v1/questions/{question}",
                                 request -> ApiResponse.json(200, questions.read(id(request), request.duration(WAIT))))
-                        .does("Shows a question, and its result if it has one.")
-                        .takes(WAIT)
-                        .tells(QuestionDocument.class)
-                        .refuses(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
+                        .summary("Shows a question, and its result if it has one.")
+                        .parameters(WAIT)
+                        .responds(QuestionDocument.class)
+                        .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
                 Route.delete(
                                 "/v1/questions/{question}",
                                 request -> ApiResponse.json(200, questions.cancel(id(request), request.creation())))
-                        .does("Cancels a question that this agent asked. The voters must agree on the cancellation.")
-                        .tells(QuestionDocument.class)
+                        .summary("Cancels a question that this agent asked. The voters must agree on the cancellation.")
+                        .responds(QuestionDocument.class)
                         .writesEntries()
-                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
+                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
                 Route.put(
                                 "/v1/questions/{question}/answer",
                                 request -> ApiResponse.json(200, questions.answer(id(request), request.body())))
-                        .does("Answers a question on behalf of this agent. The answer is final.")
-                        .reads(AnswerDocument.class)
-                        .tells(QuestionDocument.class)
-                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_A_VOTER, ANSWERED, CLOSED)
-                        .refuses(NOT_SAVED, IDENTITY, NOT_RUNNING),
+                        .summary("Answers a question on behalf of this agent. The answer is final.")
+                        .requestBody(AnswerDocument.class)
+                        .responds(QuestionDocument.class)
+                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_A_VOTER, ANSWERED, CLOSED)
+                        .problems(NOT_SAVED, IDENTITY, NOT_RUNNING),
                 Route.get(
                                 "/v1/decisions/{question}/certificate",
                                 request -> ApiResponse.json(200, questions.certificate(id(request))))
-                        .does("Returns the certificate with which a third party can verify a result.")
-                        .tells(CertificateDocument.class)
-                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
+                        .summary("Returns the certificate with which a third party can verify a result.")
+                        .responds(CertificateDocument.class)
+                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
     }
 
     private List<Route> voterRoutes() {
         return List.of(
                 Route.get("/v1/voters", request -> ApiResponse.json(200, voters.list()))
-                        .does("Lists the voters, and the history of their standing.")
-                        .tells(VotersDocument.class)
-                        .refuses(NO_AUTHORITY),
+                        .summary("Lists the voters, and the history of their standing.")
+                        .responds(VotersDocument.class)
+                        .problems(NO_AUTHORITY),
                 Route.get("/v1/voters/{voter}/evidence", request -> ApiResponse.json(200, voters.evidence(id(request))))
-                        .does("Returns the proof that a voter, given by name or id, signed conflicting messages.")
-                        .tells(EvidenceDocument.class)
-                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
+                        .summary("Returns the proof that a voter, given by name or id, signed conflicting messages.")
+                        .responds(EvidenceDocument.class)
+                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
                 Route.get("/v1/epoch", request -> ApiResponse.json(200, voters.trail()))
-                        .does("Returns the proof of the current voter set, for the authority.")
-                        .tells(TrailDocument.class)
-                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
+                        .summary("Returns the proof of the current voter set, for the authority.")
+                        .responds(TrailDocument.class)
+                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
                 Route.post(
                                 "/v1/epoch",
                                 request -> ApiResponse.json(200, voters.found(request.body(), request.creation())))
-                        .needs(AccessRole.ADMIN)
-                        .does("Publishes a voter set. The body is the file that `murmur ca found` writes.")
-                        .readsBytes()
-                        .tells(EpochDocument.class)
+                        .role(AccessRole.ADMIN)
+                        .summary("Publishes a voter set. The body is the file that `murmur ca found` writes.")
+                        .binaryRequestBody()
+                        .responds(EpochDocument.class)
                         .writesEntries()
-                        .refuses(NO_AUTHORITY, FORGED, FOUNDED),
+                        .problems(NO_AUTHORITY, FORGED, FOUNDED),
                 Route.post(
                                 "/v1/revocations",
                                 request ->
                                         ApiResponse.json(200, revocations.publish(request.body(), request.creation())))
-                        .needs(AccessRole.ADMIN)
-                        .does("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
-                        .readsBytes()
-                        .tells(RevocationDocument.class)
+                        .role(AccessRole.ADMIN)
+                        .summary("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
+                        .binaryRequestBody()
+                        .responds(RevocationDocument.class)
                         .writesEntries()
-                        .refuses(NO_AUTHORITY, FORGED));
+                        .problems(NO_AUTHORITY, FORGED));
     }
 
     private static String id(ApiRequest request) throws ApiException {

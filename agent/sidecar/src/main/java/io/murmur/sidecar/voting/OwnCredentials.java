@@ -9,7 +9,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.OwnPassport;
-import io.murmur.sidecar.authority.Request;
+import io.murmur.sidecar.authority.PassportRequest;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Condition;
@@ -59,7 +59,7 @@ public final class OwnCredentials implements Feature {
 
     /** Without a valid passport the entry is left as it is, because a passport carries its own expiry. */
     private static void publish(OwnPassport file, Publisher publisher) {
-        Passport passport = file.look();
+        Passport passport = file.poll();
         if (passport != null) {
             String name = PublishedIndex.name(Passports.key(passport.key(), new Hasher()));
             var _ = publisher.publish(name, passport.encode(), Lifetime.FOREVER);
@@ -84,7 +84,7 @@ public final class OwnCredentials implements Feature {
             return;
         }
         try {
-            Path file = Request.of(store.owner(), Node.name(config)).write(Path.of(directory));
+            Path file = PassportRequest.of(store.owner(), Node.name(config)).write(Path.of(directory));
             LOG.log(Logger.Level.INFO, "the agent''s passport request is in {0}", file);
         } catch (SwarmFileException e) {
             LOG.log(Logger.Level.WARNING, "could not write the passport request: {0}", e.getMessage());

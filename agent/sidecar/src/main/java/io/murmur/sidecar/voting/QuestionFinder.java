@@ -10,7 +10,7 @@ import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.voting.DecisionDocuments.ChoiceDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
@@ -98,7 +98,7 @@ final class QuestionFinder {
                 null,
                 name(names, poll.answer()),
                 asked.question().endMillis(),
-                Documents.hex(asked.author()),
+                Encodings.hex(asked.author()),
                 null);
     }
 
@@ -107,7 +107,7 @@ final class QuestionFinder {
         Question question = asked == null ? null : asked.question();
         List<String> names = question == null ? List.of() : question.choices();
         VoterSet voters = epochOf(view, certificate).epoch().voterSet();
-        SignedEpoch current = view.founding();
+        SignedEpoch current = view.currentEpoch();
         boolean sameVoters = current != null
                 && current.epoch().naming()
                         == epochOf(view, certificate).epoch().naming();
@@ -123,7 +123,7 @@ final class QuestionFinder {
                 name(names, result.choice()),
                 view.self() < 0 || !sameVoters ? null : name(names, result.answer(view.self())),
                 question == null ? null : question.endMillis(),
-                asked == null ? null : Documents.hex(asked.author()),
+                asked == null ? null : Encodings.hex(asked.author()),
                 certificate.block().height());
     }
 
@@ -131,7 +131,7 @@ final class QuestionFinder {
     private static SignedEpoch epochOf(DecisionView view, Certificate certificate) {
         return Objects.requireNonNull(
                         view.epochs().get(certificate.block().epoch()), "without voters there is no result")
-                .founding();
+                .signedEpoch();
     }
 
     /** Returns the name of a choice, its number if the names are unknown, or null for no choice. */
@@ -148,7 +148,7 @@ final class QuestionFinder {
     }
 
     static @Nullable EpochDocument epoch(DecisionView view) {
-        SignedEpoch founding = view.founding();
+        SignedEpoch founding = view.currentEpoch();
         return founding == null ? null : epoch(founding.epoch(), view.self());
     }
 
@@ -161,7 +161,7 @@ final class QuestionFinder {
                 epoch.votes(),
                 voters.total(),
                 voters.quorum(),
-                epoch.failuresBorne(),
+                epoch.failuresTolerated(),
                 self >= 0 && voters.weight(self) > 0);
     }
 }

@@ -15,7 +15,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.JsonException;
 import io.murmur.sidecar.http.Problem;
@@ -108,8 +108,8 @@ final class QuestionRequests {
         List<String> choices = asked.choices() == null ? Question.YES_OR_NO : asked.choices();
         validate(asked.text(), choices);
         Bytes question = new Question(asked.text(), choices, endMillis(asked.until())).encode();
-        byte[] key = Entries.patiently(node.decide((decisions, now) ->
-                decisions.hasRoom() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
+        byte[] key = Entries.await(node.decide((decisions, now) ->
+                decisions.mayAsk() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
         if (key.length == 0) {
             throw new ApiException(Problem.of(
                     ProblemKind.QUESTIONS,
@@ -173,11 +173,11 @@ final class QuestionRequests {
         Open open = findOpen(view, id);
         AskedQuestion asked = open.poll().asked();
         if (asked.author() != node.self().id()) {
-            String author = Documents.hex(asked.author());
+            String author = Encodings.hex(asked.author());
             throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it"));
         }
-        Optional<Bytes> withdrawal = Entries.patiently(
-                node.decide((decisions, now) -> Optional.ofNullable(decisions.withdrawal(asked.id()))));
+        Optional<Bytes> withdrawal = Entries.await(
+                node.decide((decisions, now) -> Optional.ofNullable(decisions.cancellation(asked.id()))));
         if (withdrawal.isEmpty()) {
             throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result preceded the cancellation"));
         }
@@ -188,14 +188,14 @@ final class QuestionRequests {
     QuestionDocument answer(String id, byte[] body) throws ApiException {
         needs.requireVoters();
         if (node.view().lifecycle() == Lifecycle.SILENT) {
-            throw new ApiException(Entries.silent());
+            throw new ApiException(Entries.duplicateIdentity());
         }
         Open open = findOpen(node.decisions().view(), id);
         int choice = choice(
                 open.poll().asked().question().choices(),
                 read(body, AnswerDocument.class).choice());
         Hash question = open.id();
-        VoteOutcome outcome = Entries.patiently(node.vote(question, choice));
+        VoteOutcome outcome = Entries.await(node.vote(question, choice));
         Problem problem = problem(outcome);
         if (problem != null) {
             throw new ApiException(problem);

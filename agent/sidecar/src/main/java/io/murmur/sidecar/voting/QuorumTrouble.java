@@ -67,15 +67,15 @@ public final class QuorumTrouble {
             }
         }
         VoterSet voters = epoch.voterSet();
-        if (voters.decides(known)) {
+        if (voters.isQuorum(known)) {
             return true;
         }
-        return voters.decides(known + unknown) ? null : false;
+        return voters.isQuorum(known + unknown) ? null : false;
     }
 
     /** Must be called once a second. It counts ticks rather than time, so a paused agent raises no false alarm. */
-    public void look(View view, DecisionView decisions, long nowMillis) {
-        SignedEpoch founding = decisions.founding();
+    public void tick(View view, DecisionView decisions, long nowMillis) {
+        SignedEpoch founding = decisions.currentEpoch();
         if (founding == null || view.lifecycle() != Lifecycle.READY) {
             return;
         }
@@ -87,13 +87,13 @@ public final class QuorumTrouble {
         unreachableSeconds = isLost ? unreachableSeconds + 1 : 0;
         overdueSeconds = isWaiting ? overdueSeconds + 1 : 0;
         if (unreachableSeconds >= UNREACHABLE_SECONDS) {
-            troubles.begin(Trouble.QUORUM, "the reachable voters hold no quorum, so nothing is decided" + REMEDY);
+            troubles.raise(Trouble.QUORUM, "the reachable voters hold no quorum, so nothing is decided" + REMEDY);
         } else if (overdueSeconds >= OVERDUE_SECONDS) {
-            troubles.begin(
+            troubles.raise(
                     Trouble.QUORUM,
                     "a result is overdue, so the voters may have lost their quorum, or their clocks differ" + REMEDY);
         } else if (!isLost && !isWaiting) {
-            troubles.end(Trouble.QUORUM, "the voters can decide again");
+            troubles.clear(Trouble.QUORUM, "the voters can decide again");
         }
     }
 

@@ -10,7 +10,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
@@ -27,25 +27,25 @@ record RevocationRequests(Node node, Entries entries) {
         VotingPreconditions needs = new VotingPreconditions(node);
         needs.requireAuthority();
         Revocation revocation = read(body);
-        needs.requireSigned(authority -> revocation.isBy(authority, new VoteSignatures(), new Hasher()));
+        needs.requireSigned(authority -> revocation.isSignedBy(authority, new VoteSignatures(), new Hasher()));
         byte[] key = Passports.key(node.publicKey(), revocation, new Hasher());
         if (!isPublished(key, revocation)) {
             var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
         }
         return new RevocationDocument(
-                Documents.hex(OwnerKey.idOf(revocation.key())), revocation.untilMillis(), isRenewed(revocation));
+                Encodings.hex(OwnerKey.idOf(revocation.key())), revocation.untilMillis(), isRenewed(revocation));
     }
 
     /** An earlier revocation must not overwrite a later one, which covers more passports. */
     private boolean isPublished(byte[] key, Revocation revocation) {
-        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher()));
+        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.position(key, new Hasher()));
         Revocation published = entry == null ? null : Revocation.read(Bytes.of(entry.value()));
         return published != null && published.fromMillis() >= revocation.fromMillis();
     }
 
     private boolean isRenewed(Revocation revocation) {
         byte[] key = Passports.key(revocation.key(), new Hasher());
-        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher()));
+        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.position(key, new Hasher()));
         Passport published = entry == null ? null : Passport.read(Bytes.of(entry.value()));
         return published != null && !revocation.covers(published);
     }

@@ -5,11 +5,11 @@ import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.Standing;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.OwnerKey;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     VotersDocument describe() {
-        SignedEpoch founding = view.founding();
+        SignedEpoch founding = view.currentEpoch();
         return new VotersDocument(
                 QuestionFinder.epoch(view),
                 founding == null
@@ -40,15 +40,15 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     }
 
     private static double stake(Standing standing) {
-        return (double) standing.stake() / Standing.WHOLE;
+        return (double) standing.stake() / Standing.FULL;
     }
 
     private static int percent(int thousandths) {
-        return thousandths * 100 / Standing.WHOLE;
+        return thousandths * 100 / Standing.FULL;
     }
 
     private static String id(EpochVoter voter) {
-        return Documents.hex(OwnerKey.idOf(voter.key()));
+        return Encodings.hex(OwnerKey.idOf(voter.key()));
     }
 
     private @Nullable String name(EpochVoter voter) {
@@ -75,8 +75,8 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     private List<VoterChangeDocument> history() {
         List<VoterChangeDocument> changes = new ArrayList<>();
         Epoch before = null;
-        for (BegunEpoch each : view.epochs().values()) {
-            Epoch epoch = each.founding().epoch();
+        for (StartedEpoch each : view.epochs().values()) {
+            Epoch epoch = each.signedEpoch().epoch();
             for (int voter = 0;
                     before != null
                             && epoch.changes() > 0
@@ -107,7 +107,7 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     /** Returns the public key of the voter with this name or id prefix, or null. Rejects an ambiguous one. */
     @Nullable
     Bytes key(String wanted) throws ApiException {
-        SignedEpoch founding = view.founding();
+        SignedEpoch founding = view.currentEpoch();
         List<EpochVoter> voters =
                 founding == null ? List.of() : founding.epoch().voters();
         List<EpochVoter> found =

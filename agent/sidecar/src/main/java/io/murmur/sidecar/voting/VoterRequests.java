@@ -3,10 +3,10 @@ package io.murmur.sidecar.voting;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Evidence;
-import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.EquivocationProof;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -72,21 +72,21 @@ final class VoterRequests {
         if (evidence == null || trail == null) {
             throw new ApiException(Problem.notFound("this agent has no evidence against voter \"" + voter + "\""));
         }
-        return new EvidenceDocument(SwarmFile.EVIDENCE.text(new ProvenLie(trail, evidence)));
+        return new EvidenceDocument(SwarmFile.EVIDENCE.text(new EquivocationProof(trail, evidence)));
     }
 
     /** Publishes the first voter set, a replacement or a checkpoint. */
     EpochDocument found(byte[] body, Creation creation) throws ApiException {
         needs.requireAuthority();
         SignedEpoch founding = founding(body);
-        needs.requireSigned(authority -> founding.isBy(authority, new VoteSignatures(), new Hasher()));
+        needs.requireSigned(authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
         Epoch epoch = founding.epoch();
         DecisionView view = node.decisions().view();
         Epoch named = view.named();
-        BegunEpoch started = view.epochs().get(epoch.number());
+        StartedEpoch started = view.epochs().get(epoch.number());
         boolean hasStarted =
-                started != null && started.founding().epoch().hash().equals(epoch.hash());
-        boolean isKnown = started != null && started.founding().equals(founding);
+                started != null && started.signedEpoch().epoch().hash().equals(epoch.hash());
+        boolean isKnown = started != null && started.signedEpoch().equals(founding);
         if (named == null ? epoch.number() > 0 : !hasStarted && !epoch.replaces(named)) {
             throw new ApiException(Problem.of(
                     ProblemKind.FOUNDED,
@@ -96,7 +96,7 @@ final class VoterRequests {
                                     + " if they have permanently lost their quorum, start over with a new authority"));
         }
         if (!isKnown) {
-            byte[] key = Entries.patiently(node.decide((decisions, now) -> decisions.epochKey(epoch)));
+            byte[] key = Entries.await(node.decide((decisions, now) -> decisions.epochKey(epoch)));
             var _ = entries.put(key, founding.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
         }
         return QuestionFinder.epoch(epoch, self(epoch));

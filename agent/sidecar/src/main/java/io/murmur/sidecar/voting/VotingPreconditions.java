@@ -23,7 +23,7 @@ record VotingPreconditions(Node node) {
     /** Rejects the request if no authority is configured, or no voter set is known. */
     void requireVoters() throws ApiException {
         requireAuthority();
-        if (node.decisions().view().founding() == null) {
+        if (node.decisions().view().currentEpoch() == null) {
             throw new ApiException(Problem.of(
                     ProblemKind.NO_VOTERS,
                     "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));

@@ -46,10 +46,10 @@ public final class Feed implements Observer {
     /**
      * A change to an entry or a member, with its position in the feed.
      *
-     * @param ended whether the entry expired
+     * @param expired whether the entry expired
      */
     public record Change(
-            long position, @Nullable Entry entry, @Nullable Member member, long delayNanos, boolean ended) {}
+            long position, @Nullable Entry entry, @Nullable Member member, long delayNanos, boolean expired) {}
 
     /** @param lost whether changes between the requested position and these were evicted */
     record Slice(List<Change> changes, boolean lost) {}
@@ -59,8 +59,8 @@ public final class Feed implements Observer {
         switch (event) {
             case Event.EntryWritten written -> onChanged(written.entry(), 0);
             case Event.EntryApplied applied -> onChanged(applied.entry(), applied.delayNanos());
-            case Event.EntryReturned returned -> onChanged(returned.entry(), 0);
-            case Event.EntryEnded expired -> onExpired(expired.entry());
+            case Event.EntryRevived returned -> onChanged(returned.entry(), 0);
+            case Event.EntryExpired expired -> onExpired(expired.entry());
             case Event.MemberChanged changed -> append(null, changed.member(), 0, false);
             default -> {}
         }
@@ -78,7 +78,7 @@ public final class Feed implements Observer {
             Change change = ring[(int) (at % ring.length)];
             if (change != null && entry.equals(change.entry())) {
                 ring[(int) (at % ring.length)] = null; // it arrived already expired, so no reader saw it
-                bytes -= entry.heldLength();
+                bytes -= entry.accountedLength();
             }
         }
         if (expiredKeys.size() >= ring.length) {
@@ -93,7 +93,7 @@ public final class Feed implements Observer {
             evictOldest();
         }
         ring[(int) (next % ring.length)] = new Change(next, entry, member, delayNanos, expired);
-        bytes += entry == null ? 0 : entry.heldLength();
+        bytes += entry == null ? 0 : entry.accountedLength();
         next++;
     }
 
@@ -101,11 +101,11 @@ public final class Feed implements Observer {
         int slot = (int) (oldest++ % ring.length);
         Change change = ring[slot];
         ring[slot] = null;
-        bytes -= change == null || change.entry() == null ? 0 : change.entry().heldLength();
+        bytes -= change == null || change.entry() == null ? 0 : change.entry().accountedLength();
     }
 
     @Override
-    public void shown() {
+    public void viewPublished() {
         synchronized (this) {
             if (published == next) {
                 return;

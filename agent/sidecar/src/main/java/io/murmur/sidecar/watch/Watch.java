@@ -1,7 +1,7 @@
 package io.murmur.sidecar.watch;
 
-import io.murmur.protocol.ending.EndNote;
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryRecord;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -53,7 +53,7 @@ public final class Watch implements ChangeStream {
             KeyPrefixes prefixes,
             boolean internal,
             long self,
-            Supplier<KeyEnds> ends)
+            Supplier<ExpiryIndex> ends)
             implements Selection {
         private boolean matches(Feed.Change change) {
             Entry entry = change.entry();
@@ -62,8 +62,8 @@ public final class Watch implements ChangeStream {
             }
             return entry.scope() == scope
                     && prefixes.matches(entry.keyBytes())
-                    && (change.ended() || !ends.get().hide(entry)) // it may have arrived already expired
-                    && !(prefixes.isUnfiltered() && (EndNote.is(entry) || (!internal && Entries.isReserved(entry))));
+                    && (change.expired() || !ends.get().isExpired(entry)) // it may have arrived already expired
+                    && !(prefixes.isUnfiltered() && (ExpiryRecord.is(entry) || (!internal && Entries.isReserved(entry))));
         }
 
         @Override
@@ -79,11 +79,11 @@ public final class Watch implements ChangeStream {
             }
             EntryDocument written = EntryDocument.of(entry, ends.get());
             return new ChangeDocument(
-                    entry.isTombstone() || change.ended() ? "delete" : "put",
-                    change.ended() ? written.deleted() : written,
+                    entry.isTombstone() || change.expired() ? "delete" : "put",
+                    change.expired() ? written.deleted() : written,
                     null,
                     change.delayNanos() / 1_000_000,
-                    change.ended() ? true : null);
+                    change.expired() ? true : null);
         }
     }
 
@@ -99,22 +99,22 @@ public final class Watch implements ChangeStream {
     public void start(@Nullable String lastId, long heartbeatNanos) {
         long resumed = lastId == null ? feed.position() : feed.after(lastId);
         position = resumed < 0 ? feed.position() : resumed;
-        stream.say("ready", feed.id(position - 1), "{}");
+        stream.send("ready", feed.id(position - 1), "{}");
         if (resumed < 0) {
             reset();
         }
         Runnable listener = stream.coalescing(this::drain);
         feed.addListener(listener);
-        stream.begin(heartbeatNanos, () -> feed.removeListener(listener));
+        stream.start(heartbeatNanos, () -> feed.removeListener(listener));
         drain();
     }
 
     @Override
     public void drain() {
-        if (!stream.takes()) {
+        if (!stream.isWritable()) {
             return; // called again once writable; a write may be in progress now
         }
-        while (stream.takes()) {
+        while (stream.isWritable()) {
             Feed.Slice slice = feed.from(position, SLICE);
             if (slice.lost()) {
                 position = feed.position();
@@ -128,7 +128,7 @@ public final class Watch implements ChangeStream {
                 position = change.position() + 1;
                 Object document = selection.document(change);
                 if (document != null) {
-                    stream.say(name, feed.id(change.position()), Json.text(document));
+                    stream.send(name, feed.id(change.position()), Json.text(document));
                 }
             }
         }
@@ -136,7 +136,7 @@ public final class Watch implements ChangeStream {
     }
 
     private void reset() {
-        stream.say(
+        stream.send(
                 "reset",
                 feed.id(position - 1),
                 Json.text(new ResetDocument("the requested position is no longer in the history")));

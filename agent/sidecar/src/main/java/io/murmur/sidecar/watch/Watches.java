@@ -10,7 +10,7 @@ import static io.murmur.sidecar.http.Parameter.WRITERS;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
@@ -45,18 +45,18 @@ public final class Watches implements Feature {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.get("/v1/watch", request -> follow(request, "change", filter(request)))
-                .does("Watches changes to entries and members, as server-sent events.")
-                .takes(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
-                .tells(
+        return List.of(Route.get("/v1/watch", request -> stream(request, "change", filter(request)))
+                .summary("Watches changes to entries and members, as server-sent events.")
+                .parameters(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
+                .responds(
                         new Event("ready", "The watch has started.", null),
                         new Event("change", "An entry or a member has changed.", ChangeDocument.class),
                         new Event("reset", "Changes were missed: read the current state again.", ResetDocument.class))
-                .refuses(WATCHERS, NOT_FOUND));
+                .problems(WATCHERS, NOT_FOUND));
     }
 
     /** Returns a response that streams the selected changes as events called {@code name}. */
-    public ApiResponse follow(ApiRequest request, String name, Watch.Selection selection) {
+    public ApiResponse stream(ApiRequest request, String name, Watch.Selection selection) {
         String last = request.header(Parameter.LAST_EVENT_ID.name());
         String since = last == null ? request.text(Parameter.SINCE) : last;
         return ApiResponse.stream(channel -> {
@@ -70,7 +70,7 @@ public final class Watches implements Feature {
         KeyPrefixes prefixes = keys.prefixes(request);
         Scope scope = request.scope();
         long self = node.self().id();
-        Supplier<KeyEnds> ends = () -> node.view().ends();
+        Supplier<ExpiryIndex> ends = () -> node.view().ends();
         boolean internal = request.choice(Parameter.INTERNAL).equals("show");
         return switch (request.choice(Parameter.OF)) {
             case "members" -> new Filter(null, true, prefixes, internal, self, ends);

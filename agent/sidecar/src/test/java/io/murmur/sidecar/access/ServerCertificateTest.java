@@ -29,7 +29,7 @@ class ServerCertificateTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private ServerCertificate read(Minted files) {
+    private ServerCertificate read(SelfSignedCertificate files) {
         return ServerCertificate.of(files.certificate().toString(), files.key().toString(), troubles, () -> now);
     }
 
@@ -39,8 +39,8 @@ class ServerCertificateTest {
 
     @Test
     void usesARenewedCertificateOnceBothFilesAreReplaced() throws Exception {
-        Minted first = Minted.of(directory, "first", "EC", "-1d", 90);
-        Minted second = Minted.of(directory, "second", "RSA", "-1d", 200);
+        SelfSignedCertificate first = SelfSignedCertificate.of(directory, "first", "EC", "-1d", 90);
+        SelfSignedCertificate second = SelfSignedCertificate.of(directory, "second", "RSA", "-1d", 200);
         ServerCertificate certificate = read(first);
         SslContext before = certificate.context();
         certificate.poll();
@@ -59,7 +59,7 @@ class ServerCertificateTest {
 
     @Test
     void aByteOrderMarkBeforePemIsSkipped() throws Exception {
-        Minted files = Minted.of(directory, "marked", "EC", "-1d", 90);
+        SelfSignedCertificate files = SelfSignedCertificate.of(directory, "marked", "EC", "-1d", 90);
         var plain = PemFiles.pair(files.certificate(), files.key());
         Files.writeString(files.certificate(), "\uFEFF" + Files.readString(files.certificate()));
         Files.writeString(files.key(), Files.readString(files.key()), StandardCharsets.UTF_16);
@@ -68,7 +68,7 @@ class ServerCertificateTest {
 
     @Test
     void reportsACertificateThatExpiresSoon() throws Exception {
-        ServerCertificate certificate = read(Minted.of(directory, "long", "EC", "-1d", 90));
+        ServerCertificate certificate = read(SelfSignedCertificate.of(directory, "long", "EC", "-1d", 90));
         certificate.poll();
         assertEquals("", trouble());
         now = now.plus(Duration.ofDays(83));
@@ -77,25 +77,25 @@ class ServerCertificateTest {
         now = now.plus(Duration.ofDays(7));
         certificate.poll();
         assertTrue(trouble().startsWith("the API's certificate expired at "), trouble());
-        Minted.of(directory, "long", "EC", "+88d", 90);
+        SelfSignedCertificate.of(directory, "long", "EC", "+88d", 90);
         certificate.poll();
         assertEquals("", trouble());
-        ServerCertificate brief = read(Minted.of(directory, "brief", "EC", "+89d", 2));
+        ServerCertificate brief = read(SelfSignedCertificate.of(directory, "brief", "EC", "+89d", 2));
         brief.poll();
         assertEquals("", trouble(), "a short-lived certificate has a shorter warning period");
     }
 
     @Test
     void explainsWhyAFileIsInvalid() throws Exception {
-        Minted one = Minted.of(directory, "one", "EC", "-1d", 90);
-        Minted other = Minted.of(directory, "other", "EC", "-1d", 90);
-        assertRejected("does not match the certificate", new Minted(one.certificate(), other.key()));
-        assertRejected("does not exist", new Minted(directory.resolve("none"), one.key()));
+        SelfSignedCertificate one = SelfSignedCertificate.of(directory, "one", "EC", "-1d", 90);
+        SelfSignedCertificate other = SelfSignedCertificate.of(directory, "other", "EC", "-1d", 90);
+        assertRejected("does not match the certificate", new SelfSignedCertificate(one.certificate(), other.key()));
+        assertRejected("does not exist", new SelfSignedCertificate(directory.resolve("none"), one.key()));
         assertRejected(
-                "contains no certificate", new Minted(Files.writeString(directory.resolve("empty"), ""), one.key()));
+                "contains no certificate", new SelfSignedCertificate(Files.writeString(directory.resolve("empty"), ""), one.key()));
         Path old = Files.writeString(directory.resolve("old.key"), "-----BEGIN EC PRIVATE KEY-----\n");
         Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-------"));
-        assertRejected("openssl pkcs8", new Minted(one.certificate(), old));
+        assertRejected("openssl pkcs8", new SelfSignedCertificate(one.certificate(), old));
         Files.setPosixFilePermissions(one.key(), PosixFilePermissions.fromString("rw-r--r--"));
         assertRejected("chmod", one);
     }
@@ -103,19 +103,19 @@ class ServerCertificateTest {
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC"})
     void readsAPkcs1OrSec1KeyFromTheCertificateFile(String algorithm) throws Exception {
-        Minted files = Minted.of(directory, "one", algorithm, "-1d", 90);
+        SelfSignedCertificate files = SelfSignedCertificate.of(directory, "one", algorithm, "-1d", 90);
         PemFiles.Pair pair = PemFiles.pair(files.certificate(), files.key());
         byte[] older = PrivateKeyInfo.getInstance(pair.key().getEncoded())
                 .getPrivateKey()
                 .getOctets();
         Files.writeString(
                 files.key(),
-                "\uFEFF" + Minted.pem(algorithm + " PRIVATE KEY", older) + Files.readString(files.certificate()));
+                "\uFEFF" + SelfSignedCertificate.pem(algorithm + " PRIVATE KEY", older) + Files.readString(files.certificate()));
 
         assertEquals(pair, PemFiles.pair(files.key(), files.key()));
     }
 
-    private void assertRejected(String expected, Minted files) {
+    private void assertRejected(String expected, SelfSignedCertificate files) {
         String message = String.valueOf(
                 assertThrows(IllegalArgumentException.class, () -> read(files)).getMessage());
         assertTrue(message.startsWith("api.certificate: ") && message.contains(expected), message);

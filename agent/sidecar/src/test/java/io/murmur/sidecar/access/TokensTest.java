@@ -47,7 +47,7 @@ class TokensTest {
 
     @Test
     void allowsSeveralTokensPerNameForRotation() throws IOException {
-        List<String> generated = List.of(Tokens.make(random), Tokens.make(random));
+        List<String> generated = List.of(Tokens.generate(random), Tokens.generate(random));
         assertNotEquals(generated.getFirst(), generated.getLast());
         Tokens tokens = Tokens.read(file(Tokens.line("ada", AccessRole.READ, generated.getFirst()) + "\n"
                 + Tokens.line("ada", AccessRole.ADMIN, generated.getLast())));

@@ -20,8 +20,8 @@ class KeyPlanTest {
     private static final String NEW = Keyring.generate(RANDOM);
 
     private final Keyring old = ring(OLD);
-    private final KeyPlan added = KeyPlan.of(old.numbers(), null)
-            .plus(new KeyPlan.Item(Keyring.number(NEW), Bytes.of(WrappedKey.seal(old, NEW, RANDOM))));
+    private final KeyPlan added = KeyPlan.of(old.keyIds(), null)
+            .plus(new KeyPlan.Item(Keyring.keyId(NEW), Bytes.of(WrappedKey.wrap(old, NEW, RANDOM))));
 
     private static Keyring ring(String... keys) {
         return Keyring.of("plan", List.of(keys));
@@ -41,9 +41,9 @@ class KeyPlanTest {
 
     @Test
     void anAgentWithOnlyTheOldKeyCatchesUpUntilThatKeyIsRemoved() {
-        KeyPlan used = KeyPlan.of(List.of(Keyring.number(NEW), Keyring.number(OLD)), added);
+        KeyPlan used = KeyPlan.of(List.of(Keyring.keyId(NEW), Keyring.keyId(OLD)), added);
         assertEquals(ring(NEW, OLD), sent(used).applyTo(old));
-        KeyPlan removed = KeyPlan.of(List.of(Keyring.number(NEW)), used);
+        KeyPlan removed = KeyPlan.of(List.of(Keyring.keyId(NEW)), used);
         assertEquals(ring(NEW), sent(removed).applyTo(ring(NEW, OLD)));
         assertEquals(old, sent(removed).applyTo(old), "it cannot open the new one any more, and keeps what it has");
     }

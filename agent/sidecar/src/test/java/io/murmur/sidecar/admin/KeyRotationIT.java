@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.admin.OperationException.Reason;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.node.Party;
+import io.murmur.sidecar.node.NodeSwarm;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.KeyFile;
 import io.murmur.sidecar.security.Keyring;
@@ -72,7 +72,7 @@ class KeyRotationIT {
     /** Returns whether an agent has a writer's last value for each key. */
     private static boolean hasAllWrites(Node node, String writer, int written) {
         return IntStream.range(Math.max(0, written - KEYS), written)
-                .allMatch(value -> ("" + value).equals(Party.text(node, writer + value % KEYS)));
+                .allMatch(value -> ("" + value).equals(NodeSwarm.text(node, writer + value % KEYS)));
     }
 
     /** Writes at one agent until stopped, and returns the number of accepted writes. */
@@ -80,7 +80,7 @@ class KeyRotationIT {
         return () -> {
             int written = 0;
             while (!stop.get()) {
-                Outcome outcome = Party.put(node, node.self().name() + "/" + written % KEYS, "" + written);
+                Outcome outcome = NodeSwarm.put(node, node.self().name() + "/" + written % KEYS, "" + written);
                 assertTrue(outcome instanceof Outcome.Written, outcome.toString());
                 written++;
                 LockSupport.parkNanos(2_000_000);
@@ -117,12 +117,12 @@ class KeyRotationIT {
                         () -> swarm.agents().stream().allMatch(agent -> hasAllWrites(agent.node(), writer, written)));
                 assertEquals(1, new KeyFile(swarm.file(i)).read().size());
                 assertEquals(
-                        next, Keyring.number(new KeyFile(swarm.file(i)).read().getFirst()));
+                        next, Keyring.keyId(new KeyFile(swarm.file(i)).read().getFirst()));
             }
             assertEquals(List.of(), List.copyOf(swarm.suspected()));
             swarm.agents()
                     .forEach(agent -> assertEquals(
-                            List.of(), List.copyOf(agent.node().troubles().now())));
+                            List.of(), List.copyOf(agent.node().troubles().active())));
         }
     }
 
@@ -174,7 +174,7 @@ class KeyRotationIT {
             Files.copy(swarm.file(0), swarm.file(1));
             assertEquals(
                     List.of("security.keyFile"),
-                    other.operations().reload().now().applied());
+                    other.operations().reload().run().applied());
             await(
                     "it has published the new key",
                     () -> keys.holders().getLast().numbers().contains(next));
@@ -191,9 +191,9 @@ class KeyRotationIT {
             awaitAll(swarm, 2);
             String own = Keyring.generate(new SecureRandom());
             Files.writeString(swarm.file(0), Files.readString(swarm.file(0)) + "# by hand\n" + own + "\n");
-            first.operations().reload().now();
-            first.operations().keys().share(Keyring.number(own));
-            assertTrue(numbers(other).contains(Keyring.number(own)));
+            first.operations().reload().run();
+            first.operations().keys().share(Keyring.keyId(own));
+            assertTrue(numbers(other).contains(Keyring.keyId(own)));
             assertTrue(Files.readString(swarm.file(0)).contains("# by hand\n" + own));
         }
     }

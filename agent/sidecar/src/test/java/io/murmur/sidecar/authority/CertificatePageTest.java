@@ -9,7 +9,7 @@ import io.murmur.hierarchical.voting.epoch.QuorumLevel;
 import io.murmur.hierarchical.voting.epoch.Standing;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.protocol.manual.Page;
@@ -37,9 +37,9 @@ class CertificatePageTest {
     CertificatePageTest() throws IOException {}
 
     private static @Nullable String murmurVerdict(byte[] record, byte[] authority) {
-        Finding finding =
+        Verification finding =
                 new CertificateCheck(new VoteSignatures(), new Hasher()).check(Bytes.of(record), Bytes.of(authority));
-        if (!(finding instanceof Finding.Accepted accepted)) {
+        if (!(finding instanceof Verification.Accepted accepted)) {
             return null;
         }
         int choice = accepted.result().choice();

@@ -45,7 +45,7 @@ class OwnPassportTest {
     }
 
     private Passport issue(OwnerKey by, OwnerKey agent) {
-        return new Authority(by, clock, random).issue(Request.of(agent, "ada"), "team blue", 1, MONTH);
+        return new Authority(by, clock, random).issue(PassportRequest.of(agent, "ada"), "team blue", 1, MONTH);
     }
 
     private Passport put(Passport passport) throws IOException {
@@ -59,9 +59,9 @@ class OwnPassportTest {
 
     @Test
     void loadsThePassportWhenTheFileAppearsOrChanges() throws IOException {
-        assertNull(own.look());
+        assertNull(own.poll());
         assertEquals("", trouble(), "the first poll reports nothing");
-        assertNull(own.look());
+        assertNull(own.poll());
         assertEquals(
                 "there is no file " + file
                         + "; run `murmur ca issue` on this agent's request, and install the passport there",
@@ -69,13 +69,13 @@ class OwnPassportTest {
         assertEquals(0, own.secondsLeft());
 
         Passport first = put(issue(authority, self));
-        assertEquals(first, own.look());
+        assertEquals(first, own.poll());
         assertEquals("", trouble());
         assertEquals(MONTH.toSeconds(), own.secondsLeft());
 
         now = now.plus(Duration.ofDays(1));
         Passport second = put(issue(authority, self));
-        assertEquals(second, own.look());
+        assertEquals(second, own.poll());
         assertEquals(MONTH.toSeconds(), own.secondsLeft());
     }
 
@@ -84,23 +84,23 @@ class OwnPassportTest {
         String text = SwarmFile.PASSPORT.text(issue(authority, self));
         for (int length = 0; length < text.length(); length += 20) {
             Files.writeString(file, text.substring(0, length));
-            assertNull(own.look());
+            assertNull(own.poll());
             assertEquals("", trouble());
         }
         Files.writeString(file, text);
-        assertTrue(own.look() != null);
+        assertTrue(own.poll() != null);
         assertEquals("", trouble());
     }
 
     @Test
     void anInvalidFileDoesNotInvalidateThePreviousPassport() throws IOException {
         Passport good = put(issue(authority, self));
-        assertEquals(good, own.look());
+        assertEquals(good, own.poll());
         try (Lines lines = new Lines(Troubles.class)) {
             String text = Files.readString(file);
             Files.writeString(file, text.substring(0, text.length() / 2));
             for (int i = 0; i < 9; i++) {
-                assertEquals(good, own.look());
+                assertEquals(good, own.poll());
             }
             String reason = file + " is truncated: its last lines are missing; run `murmur ca issue` on this"
                     + " agent's request, and install the passport there. The previous passport is valid until 2027-01-31T00:00:00Z";
@@ -109,7 +109,7 @@ class OwnPassportTest {
             assertEquals(List.of("WARNING " + reason), lines.seen());
         }
         now = now.plus(MONTH);
-        assertNull(own.look(), "it still expires");
+        assertNull(own.poll(), "it still expires");
     }
 
     @Test
@@ -117,11 +117,11 @@ class OwnPassportTest {
         try (Lines troubleLog = new Lines(Troubles.class);
                 Lines passportLog = new Lines(OwnPassport.class)) {
             put(issue(self, self));
-            assertNull(own.look());
+            assertNull(own.poll());
             assertTrue(trouble().startsWith(file + " is not signed by the key in security.authority;"), trouble());
             put(issue(authority, authority));
-            assertNull(own.look());
-            assertNull(own.look());
+            assertNull(own.poll());
+            assertNull(own.poll());
             String ids = "is for agent %016x, and this one is %016x;".formatted(authority.id(), self.id());
             assertTrue(trouble().contains(ids), trouble());
             assertEquals(1, troubleLog.seen().size());
@@ -133,13 +133,13 @@ class OwnPassportTest {
     void aPassportCountsOnlyDuringItsValidityPeriod() throws IOException {
         Passport passport = put(issue(authority, self));
         now = now.minus(Duration.ofDays(1));
-        assertNull(own.look());
+        assertNull(own.poll());
         assertTrue(trouble().contains(" is not valid before 2026-12-31T23:00:00Z, according"), trouble());
         now = now.plus(Duration.ofDays(1));
-        assertEquals(passport, own.look());
+        assertEquals(passport, own.poll());
         assertEquals("", trouble());
         now = now.plus(MONTH);
-        assertNull(own.look());
+        assertNull(own.poll());
         assertTrue(trouble().contains(" expired at 2027-01-31T00:00:00Z;"), trouble());
         assertEquals(0, own.secondsLeft());
     }
@@ -147,15 +147,15 @@ class OwnPassportTest {
     @Test
     void warnsOnceADayInTheLastWeekBeforeExpiry() throws IOException {
         put(issue(authority, self));
-        own.look();
+        own.poll();
         try (Lines lines = new Lines(OwnPassport.class)) {
             now = now.plus(Duration.ofDays(23)).minusMillis(1);
-            own.look();
+            own.poll();
             assertEquals(List.of(), lines.seen());
             for (int hour = 0; hour < 48; hour++) {
                 now = now.plus(Duration.ofHours(1));
-                own.look();
-                own.look();
+                own.poll();
+                own.poll();
             }
             assertEquals(2, lines.seen().size());
             assertTrue(

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.sidecar.Main;
-import io.murmur.sidecar.access.Minted;
+import io.murmur.sidecar.access.SelfSignedCertificate;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -144,8 +144,8 @@ class AccessIT {
 
     @Test
     void commandsTrustTheConfiguredCa() throws Exception {
-        Minted own = Minted.of(directory, "own", "EC", "-1d", 90);
-        Minted other = Minted.of(directory, "other", "EC", "-1d", 90);
+        SelfSignedCertificate own = SelfSignedCertificate.of(directory, "own", "EC", "-1d", 90);
+        SelfSignedCertificate other = SelfSignedCertificate.of(directory, "other", "EC", "-1d", 90);
         String files = ", certificate: '" + own.certificate() + "', privateKey: '" + own.key() + "'";
         try (Sidecar agent = start("bind: \"127.0.0.1:0\"" + files)) {
             String api = "https://" + CommandRun.api(agent);
@@ -164,7 +164,7 @@ class AccessIT {
                     "--api",
                     api);
             try (Program trusting = Program.start("members", directory, members, Map.of("SSL_CERT_FILE", trust))) {
-                assertEquals(0, trusting.awaitEnd(), "the system's CAs are trusted: " + trusting.log());
+                assertEquals(0, trusting.awaitExit(), "the system's CAs are trusted: " + trusting.log());
             }
             expect(3, api, "members", "--ca", other.certificate().toString());
             expect(2, api, "members", "--ca", own.key().toString());

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.ledger.LocalLedger;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class TextIT {
         swarm.close();
     }
 
-    private static Ran run(String command, String... more) {
+    private static CommandResult run(String command, String... more) {
         return swarm.at("ada", command, more);
     }
 
@@ -78,8 +78,8 @@ class TextIT {
         String word = "@" + file("secret", "content".getBytes(UTF_8));
         for (String store : List.of("", "ledger ")) {
             for (String value : List.of(word, "@@x")) {
-                run(store + "put", "--json", "owner", value).done();
-                assertEquals(value, run(store + "get", "owner").done());
+                run(store + "put", "--json", "owner", value).assertSuccess();
+                assertEquals(value, run(store + "get", "owner").assertSuccess());
             }
         }
     }
@@ -91,54 +91,54 @@ class TextIT {
         for (String store : List.of("", "ledger ")) {
             List<String> printed = List.of(
                     run(store + "get", key).err().strip(),
-                    run(store + "put", key, value).done(),
-                    run(store + "list", "--prefix=esc").done().replaceFirst("KEY.*\n", ""),
-                    run(store + "list", "--prefix=esc", "--json").done());
+                    run(store + "put", key, value).assertSuccess(),
+                    run(store + "list", "--prefix=esc").assertSuccess().replaceFirst("KEY.*\n", ""),
+                    run(store + "list", "--prefix=esc", "--json").assertSuccess());
             printed.forEach(line -> assertTrue(line.matches("\\P{Cc}+"), line));
-            assertEquals(value, run(store + "get", key).done(), "a pipe gets the value itself");
+            assertEquals(value, run(store + "get", key).assertSuccess(), "a pipe gets the value itself");
         }
     }
 
     @Test
     void aListNamesOwners() {
-        run("put", "owned", "1").done();
-        String listed = run("list", "--prefix=owned").done();
+        run("put", "owned", "1").assertSuccess();
+        String listed = run("list", "--prefix=owned").assertSuccess();
         assertTrue(listed.endsWith("  ada"), listed);
     }
 
     @Test
     void filesWithAByteOrderMarkAreRead() throws IOException {
         String lines = "\uFEFF{\"key\":\"bom/a\",\"value\":\"ä\"}\r\n\uFEFF{\"key\":\"bom/b\",\"value\":\"2\"}\r\n";
-        run("batch", file("joined.json", lines.getBytes(UTF_8))).done();
-        assertEquals("ä", run("get", "bom/a").done());
+        run("batch", file("joined.json", lines.getBytes(UTF_8))).assertSuccess();
+        assertEquals("ä", run("get", "bom/a").assertSuccess());
         String steps = "\uFEFF{\"steps\":[{\"op\":\"add\",\"key\":\"bom\",\"amount\":1250.0}]}";
-        run("ledger transact", file("utf16.json", steps.getBytes(UTF_16LE))).done();
-        assertEquals("1250", run("ledger get", "bom").done());
+        run("ledger transact", file("utf16.json", steps.getBytes(UTF_16LE))).assertSuccess();
+        assertEquals("1250", run("ledger get", "bom").assertSuccess());
     }
 
     @Test
     void aBatchMayBeAnArray() throws IOException {
         run("batch", file("array.json", "[\n{\"key\": \"array\",\n\"value\": \"1\"}\n]".getBytes(UTF_8)))
-                .done();
-        assertEquals("1", run("get", "array").done());
+                .assertSuccess();
+        assertEquals("1", run("get", "array").assertSuccess());
     }
 
     @Test
     void anErrorInAFileIsReportedWithItsLocation() throws IOException {
         String batch = file("comma.json", "{\"key\":\"no\",\"value\":\"1\"}\n\n{\"key\":\"b\",}\n".getBytes(UTF_8));
-        Ran comma = run("batch", batch);
+        CommandResult comma = run("batch", batch);
         assertEquals(2, comma.code());
         assertTrue(comma.err().startsWith("murmur: " + batch + ":3: column 12: unexpected character '}'"), comma.err());
         assertEquals(1, run("get", "no").code());
         String steps = file("fraction.json", "{\"steps\":[{\"op\":\"add\",\"amount\":0.25}]}".getBytes(UTF_8));
         assertEquals(
-                new Ran(2, "", "murmur: " + steps + ": steps[0].amount must be a whole number\n"),
+                new CommandResult(2, "", "murmur: " + steps + ": steps[0].amount must be a whole number\n"),
                 run("ledger transact", steps));
     }
 
     @Test
     void aFullDiskIsAnError() throws Exception {
-        run("ledger put", "full", "1").done();
+        run("ledger put", "full", "1").assertSuccess();
         assertEquals(
                 "murmur: cannot write the output: No space left on device\nexit 4\n",
                 shell("murmur ledger list --json >/dev/full"));

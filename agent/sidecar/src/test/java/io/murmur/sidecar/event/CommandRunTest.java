@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.HandlerSpec;
-import io.murmur.config.Occasion;
+import io.murmur.config.HandlerTrigger;
 import io.murmur.sidecar.process.Processes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class CommandRunTest {
     private static CommandRun.Result run(String within, String... command) throws Exception {
-        HandlerSpec handler = new HandlerSpec(Occasion.EVENT, "", List.of(command), ConfigDuration.parse(within));
-        return CommandRun.of(handler, Occurrence.of(Occasion.EVENT, Map.of("name", "deploy")));
+        HandlerSpec handler = new HandlerSpec(HandlerTrigger.EVENT, "", List.of(command), ConfigDuration.parse(within));
+        return CommandRun.of(handler, Occurrence.of(HandlerTrigger.EVENT, Map.of("name", "deploy")));
     }
 
     @Test

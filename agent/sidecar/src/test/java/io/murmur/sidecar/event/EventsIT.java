@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.sidecar.event.EventDocuments.EventDocument;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
@@ -70,7 +70,7 @@ class EventsIT {
             assertEquals(200, send(ada, "deploy", "v1.2").statusCode());
             EventDocument got = next(atBen);
             assertEquals("v1.2", got.payload());
-            assertEquals(Documents.hex(swarm.agents().get(0).node().self().id()), got.owner());
+            assertEquals(Encodings.hex(swarm.agents().get(0).node().self().id()), got.owner());
             assertEquals(
                     List.of("only at ada", "not asked for", "v1.2"),
                     List.of(
@@ -94,7 +94,7 @@ class EventsIT {
         while (response.statusCode() == 200) {
             response = send(api, "flood", Integer.toString(++sent));
         }
-        assertTrue(sent >= EventRing.PLACES, "sent " + sent);
+        assertTrue(sent >= EventRing.SLOTS, "sent " + sent);
         assertEquals("urn:murmur:problem:events", assertProblem(429, response).type());
         assertTrue(response.headers().firstValue("Retry-After").isPresent());
     }

@@ -60,7 +60,7 @@ class HandlersIT {
     }
 
     private static void send(Node node, String name, String payload) {
-        EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
+        EventRing.Slot turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
         Bytes bytes = Bytes.of(payload.getBytes(StandardCharsets.UTF_8));
         SwarmEvent event = new SwarmEvent(name, bytes, Audience.ALL, null);
         node.put(turn.key().toArray(), event.encode(), Scope.SWARM).join();
@@ -115,9 +115,9 @@ class HandlersIT {
         swarm.awaitMembers();
         swarm.leave(ben);
         await(output, text -> text.equals("member-left ben\n"));
-        ada.node().troubles().begin(Trouble.MEMORY, "full");
+        ada.node().troubles().raise(Trouble.MEMORY, "full");
 
-        ada.node().troubles().end(Trouble.MEMORY, "not full");
+        ada.node().troubles().clear(Trouble.MEMORY, "not full");
         assertEquals(
                 "member-left ben\ntrouble memory\ntrouble-ended memory\n",
                 await(output, text -> text.lines().count() == 3),

@@ -65,7 +65,7 @@ final class ExportTemplate {
         ProcessSwarm.set(environment, "telemetry.interval", "2s");
         settings.forEach((key, value) -> ProcessSwarm.set(environment, key, value));
         Program agent = Program.start("template", directory, ProcessSwarm.command(), environment);
-        agent.awaitAnswer(URI.create("http://" + api + "/v1/version"));
+        agent.awaitOk(URI.create("http://" + api + "/v1/version"));
         return agent;
     }
 }

@@ -18,17 +18,17 @@ final class TroublesTest {
 
     @Test
     void aTroubleStaysActiveUntilItIsCleared() {
-        troubles.begin(Trouble.STORE, "the disk is full");
-        troubles.begin(Trouble.STORE, "the disk is read-only");
-        assertEquals(List.of(new Report(Trouble.STORE, "the disk is read-only")), troubles.now());
+        troubles.raise(Trouble.STORE, "the disk is full");
+        troubles.raise(Trouble.STORE, "the disk is read-only");
+        assertEquals(List.of(new Report(Trouble.STORE, "the disk is read-only")), troubles.active());
         assertTrue(troubles.ready(), "the agent still serves its application");
-        troubles.end(Trouble.STORE, "the disk is written again");
-        assertEquals(List.of(), troubles.now());
+        troubles.clear(Trouble.STORE, "the disk is written again");
+        assertEquals(List.of(), troubles.active());
     }
 
     @Test
     void anAgentWhoseClockIsWrongIsNotReady() {
-        troubles.begin(Trouble.CLOCK, "the clock is 30 s ahead");
+        troubles.raise(Trouble.CLOCK, "the clock is 30 s ahead");
         assertFalse(troubles.ready());
     }
 
@@ -38,9 +38,9 @@ final class TroublesTest {
         Logger log = Logger.getLogger(Troubles.class.getName());
         log.addHandler(lines);
         try {
-            Stream.of("full", "full", "still full").forEach(reason -> troubles.begin(Trouble.STORE, reason));
-            troubles.end(Trouble.STORE, "saved again");
-            troubles.end(Trouble.STORE, "saved again");
+            Stream.of("full", "full", "still full").forEach(reason -> troubles.raise(Trouble.STORE, reason));
+            troubles.clear(Trouble.STORE, "saved again");
+            troubles.clear(Trouble.STORE, "saved again");
         } finally {
             log.removeHandler(lines);
         }

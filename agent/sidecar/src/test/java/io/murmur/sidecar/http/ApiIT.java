@@ -116,7 +116,7 @@ class ApiIT {
         assertEquals("deleted", proof.verdict());
         ProofCheck.Finding finding =
                 ProofCheck.check(Scope.SWARM, "withdrawn", proof.proof(), proof.entry(), Hash.parse(proof.root()));
-        assertTrue(finding.holds() && finding.words().contains("the key is deleted"), finding::words);
+        assertTrue(finding.holds() && finding.message().contains("the key is deleted"), finding::message);
     }
 
     @Test

@@ -27,10 +27,10 @@ record HttpApiPage(List<Route> routes) {
                                 .formatted(
                                         route.method(),
                                         route.path(),
-                                        route.does(),
+                                        route.summary(),
                                         names(route.parameters().stream().map(Parameter::name)),
                                         responses(route),
-                                        route.role() == AccessRole.ANYBODY
+                                        route.role() == AccessRole.ANONYMOUS
                                                 ? ""
                                                 : route.role().label())));
     }
@@ -91,8 +91,8 @@ record HttpApiPage(List<Route> routes) {
         Set<Class<?>> all = new TreeSet<>(Comparator.comparing(Schemas::name));
         all.add(Problem.class);
         for (Route route : routes) {
-            if (route.reads() != null && route.reads() != byte[].class) {
-                collect(route.reads(), all);
+            if (route.requestBody() != null && route.requestBody() != byte[].class) {
+                collect(route.requestBody(), all);
             }
             Stream.concat(
                             route.responses().stream().map(Response::document),

@@ -102,7 +102,7 @@ final class OpenApi {
     }
 
     private Map<String, Object> operation(Route route) {
-        Map<String, Object> operation = Ordered.map("operationId", id(route), "summary", route.does());
+        Map<String, Object> operation = Ordered.map("operationId", id(route), "summary", route.summary());
         List<Object> parameters = new ArrayList<>();
         if (route.path().contains("{")) {
             String name = route.path()
@@ -114,7 +114,7 @@ final class OpenApi {
         if (!parameters.isEmpty()) {
             operation.put("parameters", parameters);
         }
-        Class<?> body = route.reads();
+        Class<?> body = route.requestBody();
         if (body != null) {
             Map<String, Object> content = body == byte[].class
                     ? Map.of("application/octet-stream", BINARY)
@@ -123,7 +123,7 @@ final class OpenApi {
         }
         operation.put(
                 "security",
-                route.role() == AccessRole.ANYBODY
+                route.role() == AccessRole.ANONYMOUS
                         ? List.of()
                         : List.of(
                                 Map.of(TOKEN, List.of(route.role().label())),

@@ -41,7 +41,7 @@ class SwarmPageBrowserIT {
 
     @Test
     void aPersonWithATokenReadsProvesAndWritesByKeyboardAlone() throws Exception {
-        String token = Tokens.make(new SecureRandom());
+        String token = Tokens.generate(new SecureRandom());
         try (TestSwarm swarm = new TestSwarm();
                 Chromium browser = new Chromium(directory)) {
             Sidecar agent = agent(swarm, token);
@@ -55,7 +55,7 @@ class SwarmPageBrowserIT {
             browser.await(HEADLINE + " === 'This agent is alone in its swarm'");
 
             browser.await("document.querySelector('#keys tbody button')?.textContent === '<b>bold</b>'");
-            agent.services().retag(tags -> tags.with("role", "db")).join();
+            agent.services().updateTags(tags -> tags.with("role", "db")).join();
             browser.await("document.querySelector('#members tbody')?.textContent.includes('role=db')");
 
             browser.evaluate("document.getElementById('prefix').focus()");

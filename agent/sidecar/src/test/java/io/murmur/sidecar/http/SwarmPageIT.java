@@ -37,7 +37,7 @@ class SwarmPageIT {
     private static final Pattern LINK = Pattern.compile("(?:href=|src=|from )[\"'](?:\\./)?([a-z]+\\.[a-z]+)[\"']");
 
     private final TestSwarm swarm = new TestSwarm();
-    private final String token = Tokens.make(new SecureRandom());
+    private final String token = Tokens.generate(new SecureRandom());
 
     @TempDir
     private Path directory = Path.of("");
@@ -147,7 +147,7 @@ class SwarmPageIT {
         String remedies = Files.readString(
                 Page.root().resolve("agent/sidecar/src/main/resources/io/murmur/sidecar/ui/remedies.js"));
         for (Trouble trouble : Trouble.values()) {
-            assertTrue(remedies.contains("\n  " + Documents.lower(trouble) + ": ["), trouble.toString());
+            assertTrue(remedies.contains("\n  " + Encodings.lower(trouble) + ": ["), trouble.toString());
         }
     }
 }

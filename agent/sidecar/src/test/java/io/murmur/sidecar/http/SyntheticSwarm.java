@@ -1,7 +1,7 @@
 package io.murmur.sidecar.http;
 
 import io.murmur.config.HostPort;
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
@@ -94,11 +94,11 @@ final class SyntheticSwarm implements AutoCloseable {
                 Route.get("/v1/members", _ -> ApiResponse.json(200, members())),
                 Route.get("/v1/health/ready", _ -> ApiResponse.json(200, health())),
                 Route.get("/v1/entries", _ -> ApiResponse.json(200, new EntriesDocument(List.of(), null)))
-                        .takes(Parameter.LIMIT, Parameter.PREFIX),
+                        .parameters(Parameter.LIMIT, Parameter.PREFIX),
                 Route.get(
                                 "/v1/convergence/{key}",
                                 _ -> ApiResponse.json(200, new ConvergenceDocument(random.nextDouble(), 9, 120)))
-                        .takes(Parameter.SCOPE),
+                        .parameters(Parameter.SCOPE),
                 Route.get(
                                 "/v1/watch",
                                 _ -> ApiResponse.stream(channel -> {
@@ -108,16 +108,16 @@ final class SyntheticSwarm implements AutoCloseable {
                                             new KeyPrefixes(List.of()),
                                             true,
                                             self(),
-                                            () -> KeyEnds.NONE);
+                                            () -> ExpiryIndex.NONE);
                                     Watch watch = new Watch(new EventStream(channel), feed, "change", wanted);
                                     watch.start(null, TimeUnit.SECONDS.toNanos(10));
                                     return watch;
                                 }))
-                        .takes(Parameter.OF, Parameter.INTERNAL));
+                        .parameters(Parameter.OF, Parameter.INTERNAL));
     }
 
     private VersionDocument version() {
-        return new VersionDocument("test", Documents.hex(self()), "agent-0", "127.0.0.1:1", 0, null);
+        return new VersionDocument("test", Encodings.hex(self()), "agent-0", "127.0.0.1:1", 0, null);
     }
 
     private synchronized MembersDocument members() {
@@ -149,7 +149,7 @@ final class SyntheticSwarm implements AutoCloseable {
             long delay = TimeUnit.MILLISECONDS.toNanos(5 + random.nextInt(90));
             feed.event(new Event.EntryApplied(Entry.put(origin, key, value, hasher), member.id(), 1, delay));
         }
-        feed.shown();
+        feed.viewPublished();
     }
 
     /** Suspects a live member, or has a suspect one refute the suspicion. */
@@ -167,7 +167,7 @@ final class SyntheticSwarm implements AutoCloseable {
         Member member = members.get(number);
         members.set(number, member.with(Status.DEAD));
         feed.event(new Event.MemberChanged(members.get(number), member.status()));
-        feed.shown();
+        feed.viewPublished();
     }
 
     @Override

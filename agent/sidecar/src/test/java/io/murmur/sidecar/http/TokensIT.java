@@ -29,9 +29,9 @@ class TokensIT {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final TestSwarm swarm = new TestSwarm();
-    private final String reader = Tokens.make(RANDOM);
-    private final String writer = Tokens.make(RANDOM);
-    private final String admin = Tokens.make(RANDOM);
+    private final String reader = Tokens.generate(RANDOM);
+    private final String writer = Tokens.generate(RANDOM);
+    private final String admin = Tokens.generate(RANDOM);
 
     @TempDir
     private Path directory = Path.of("");

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
@@ -108,7 +108,7 @@ class IdentityIT {
         Sidecar second = start("second", "");
         Sidecar third = start("third", "");
         await(first, "/v1/health", "\"members\":3");
-        String id = Documents.hex(third.node().self().id());
+        String id = Encodings.hex(third.node().self().id());
         assertProblem(409, Requests.to(first).delete("/v1/members/" + id));
         assertProblem(404, Requests.to(first).delete("/v1/members/1234"));
         assertProblem(404, Requests.to(first).delete("/v1/members/third"));

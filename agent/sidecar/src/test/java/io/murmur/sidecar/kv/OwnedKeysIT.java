@@ -160,7 +160,7 @@ class OwnedKeysIT {
         assertArrayEquals("proved".getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(key, 18, key.length));
         ProofCheck.Finding finding =
                 ProofCheck.check(Scope.SWARM, key, proof.proof(), proof.entry(), Hash.parse(proof.root()));
-        assertTrue(finding.holds(), finding.words());
+        assertTrue(finding.holds(), finding.message());
         assertEquals(200, api(0).get("/v1/convergence/proved?writers=self").statusCode());
         assertEquals(200, api(0).get("/v1/count/proved?writers=self").statusCode());
     }

@@ -13,7 +13,7 @@ import io.murmur.ledger.format.FramedFiles;
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -45,17 +45,17 @@ class BackupCommandsIT {
             fill(ledger(agents), keys);
             try (Transfers _ = new Transfers(ledger(agents), keys)) {
                 assertTrue(agents.at("ada", "ledger backup", file.toString())
-                        .done()
+                        .assertSuccess()
                         .contains(keys + " keys"));
                 assertEquals(keys * BALANCE, listedSum(agents));
             }
-            assertTrue(Ran.of("ledger", "backup", "--verify", file.toString())
-                    .done()
+            assertTrue(CommandResult.of("ledger", "backup", "--verify", file.toString())
+                    .assertSuccess()
                     .contains("is intact"));
-            agents.at("ada", "ledger put later yes").done();
+            agents.at("ada", "ledger put later yes").assertSuccess();
 
             Path damaged = Files.write(folder.resolve("damaged"), flipped(file));
-            assertFails(1, "is damaged", Ran.of("ledger", "backup", "--verify", damaged.toString()));
+            assertFails(1, "is damaged", CommandResult.of("ledger", "backup", "--verify", damaged.toString()));
             assertFails(1, "is damaged", agents.at("ada", "ledger restore --replace", damaged.toString()));
             assertFails(1, "--replace", agents.at("ada", "ledger restore", file.toString()));
             assertFails(1, "margin", agents.at("ada", "ledger restore --replace --margin 0", file.toString()));
@@ -63,14 +63,14 @@ class BackupCommandsIT {
                     4,
                     "cannot write",
                     agents.at("ada", "ledger backup", folder.resolve("no/file").toString()));
-            agents.at("ada", "ledger get later").done();
+            agents.at("ada", "ledger get later").assertSuccess();
 
             assertTrue(agents.at("ada", "ledger restore --replace --margin 5000", file.toString())
-                    .done()
+                    .assertSuccess()
                     .contains("margin of 5000"));
             assertEquals(keys * BALANCE, listedSum(agents));
             assertEquals(1, agents.at("ada", "ledger get later").code());
-            assertEquals(4, agents.at("ada", "ledger erase").done().lines().count());
+            assertEquals(4, agents.at("ada", "ledger erase").assertSuccess().lines().count());
         }
     }
 
@@ -80,9 +80,9 @@ class BackupCommandsIT {
         String from = "--from=" + folder.resolve("old/ada");
         try (LocalLedger agents = start("old", "ada")) {
             fill(ledger(agents), 300);
-            assertFails(2, "stop it first", Ran.of("ledger", "recover", file, from));
+            assertFails(2, "stop it first", CommandResult.of("ledger", "recover", file, from));
         }
-        String report = Ran.of("ledger", "recover", file, from).done();
+        String report = CommandResult.of("ledger", "recover", file, from).assertSuccess();
         assertEquals(
                 3, report.lines().filter(line -> line.contains("may be lost")).count(), report);
         assertTrue(report.contains("300 keys"), report);
@@ -90,9 +90,9 @@ class BackupCommandsIT {
         Path lost =
                 FramedFiles.list(folder.resolve("old/ada/ledger/shards"), "").getLast();
         Files.move(lost, folder.resolve("elsewhere"));
-        assertFails(1, "shard 2 has no usable copy", Ran.of("ledger", "recover", file, from));
-        assertTrue(Ran.of("ledger", "backup", "--verify", file).done().contains("300 keys"));
-        report = Ran.of("ledger", "recover", file, from, "--allow-missing").done();
+        assertFails(1, "shard 2 has no usable copy", CommandResult.of("ledger", "recover", file, from));
+        assertTrue(CommandResult.of("ledger", "backup", "--verify", file).assertSuccess().contains("300 keys"));
+        report = CommandResult.of("ledger", "recover", file, from, "--allow-missing").assertSuccess();
         assertTrue(report.contains("shard 2: no usable copy") && !report.contains("300 keys"), report);
     }
 
@@ -179,9 +179,9 @@ class BackupCommandsIT {
     }
 
     private static long listedSum(LocalLedger agents) {
-        Ran listed = agents.at("ada", "ledger list --json --prefix account/");
+        CommandResult listed = agents.at("ada", "ledger list --json --prefix account/");
         assertEquals("", listed.err());
-        return listed.done()
+        return listed.assertSuccess()
                 .lines()
                 .flatMap(page -> Json.read(page, LedgerKeysDocument.class).keys().stream())
                 .mapToLong(key -> Long.parseLong(requireNonNull(key.value())))
@@ -194,7 +194,7 @@ class BackupCommandsIT {
         return bytes;
     }
 
-    private static void assertFails(int code, String words, Ran ran) {
+    private static void assertFails(int code, String words, CommandResult ran) {
         assertEquals(code, ran.code(), ran::toString);
         assertTrue(ran.err().contains(words), ran::toString);
     }

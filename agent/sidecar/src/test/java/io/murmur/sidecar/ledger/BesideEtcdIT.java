@@ -3,7 +3,7 @@ package io.murmur.sidecar.ledger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
@@ -65,10 +65,10 @@ class BesideEtcdIT {
         programs.getFirst()
                 .await(
                         "a first write",
-                        () -> Ran.of("ledger", "put", "first", "1", "--api=" + apis.getFirst())
+                        () -> CommandResult.of("ledger", "put", "first", "1", "--api=" + apis.getFirst())
                                         .code()
                                 == 0);
-        programs.getLast().awaitAnswer(URI.create("http://" + members.getLast() + "/health"));
+        programs.getLast().awaitOk(URI.create("http://" + members.getLast() + "/health"));
         // Three JIT compilers on two cores need minutes to warm up. These runs show the performance until then.
         for (int count : List.of(64, 8, 512, 8, 1, 64)) {
             load(clients, "murmur", count, Math.max(1, WARM_SECONDS / 6));
@@ -92,7 +92,7 @@ class BesideEtcdIT {
 
     private String leadingAgent() {
         String status =
-                Ran.of("ledger", "status", "--json", "--api=" + apis.getFirst()).out();
+                CommandResult.of("ledger", "status", "--json", "--api=" + apis.getFirst()).out();
         return apis.get(NAMES.indexOf(Json.read(status, LedgerStatusDocument.class)
                 .shards()
                 .getFirst()

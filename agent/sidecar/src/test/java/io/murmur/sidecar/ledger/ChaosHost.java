@@ -1,6 +1,6 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
@@ -107,16 +107,16 @@ final class ChaosHost implements AutoCloseable {
         agent = Program.start(name, folder, command, environment);
     }
 
-    Ran status() {
+    CommandResult status() {
         return ledger("status", "--json");
     }
 
     /** Runs a subcommand of {@code murmur ledger} against this agent. */
-    Ran ledger(String... words) {
+    CommandResult ledger(String... words) {
         List<String> command = new ArrayList<>(List.of("ledger"));
         command.addAll(List.of(words));
         command.add("--api=unix:" + socket());
-        return Ran.of(command.toArray(String[]::new));
+        return CommandResult.of(command.toArray(String[]::new));
     }
 
     /** Flips a bit, zeroes a page, truncates or deletes one file of a replica. The agent must be stopped. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ExchangeDemoIT {
     @Test
     void theBooksBalanceAlthoughLeadersAreStopped() {
-        String output = LocalLedger.Ran.of("demo", "exchange").done();
+        String output = LocalLedger.CommandResult.of("demo", "exchange").assertSuccess();
         System.out.println(output);
 
         assertTrue(output.contains("is stopped") && output.contains("the books balance"), output);

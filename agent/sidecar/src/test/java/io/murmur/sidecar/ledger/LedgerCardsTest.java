@@ -3,7 +3,7 @@ package io.murmur.sidecar.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.ledger.api.LedgerSwarm;
-import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
@@ -16,21 +16,21 @@ import org.junit.jupiter.api.Test;
 class LedgerCardsTest {
     private static final byte[] WRITTEN =
             HexFormat.of().parseHex("03616461020c6164617e30311c3132372e302e302e313a3739343804657504306104000402026d");
-    private static final AgentCard CARD =
-            new AgentCard(new LedgerPeer("ada~01", "127.0.0.1:7948"), "eu", "0a", List.of(0, 2), List.of("m"));
+    private static final MemberRecord CARD =
+            new MemberRecord(new LedgerPeer("ada~01", "127.0.0.1:7948"), "eu", "0a", List.of(0, 2), List.of("m"));
 
     @Test
     void encodesAndDecodesFormatOne() {
-        Bytes card = Bytes.of(AgentCard.FORMAT.encode(CARD));
+        Bytes card = Bytes.of(MemberRecord.FORMAT.encode(CARD));
         assertEquals("murmur/ledger/card", LedgerGossip.CARD);
-        assertEquals(Bytes.of(WRITTEN), LedgerCards.encode("ada", card));
-        assertEquals(Optional.of(new LedgerSwarm.Announced("ada", true, card)), LedgerCards.decode(WRITTEN, true));
+        assertEquals(Bytes.of(WRITTEN), LedgerMembers.encode("ada", card));
+        assertEquals(Optional.of(new LedgerSwarm.Announced("ada", true, card)), LedgerMembers.decode(WRITTEN, true));
     }
 
     @Test
     void ignoresAnEntryWithoutAMemberRecord() {
         for (int length = 0; length <= 4; length++) {
-            assertEquals(Optional.empty(), LedgerCards.decode(Arrays.copyOf(WRITTEN, length), true));
+            assertEquals(Optional.empty(), LedgerMembers.decode(Arrays.copyOf(WRITTEN, length), true));
         }
     }
 }

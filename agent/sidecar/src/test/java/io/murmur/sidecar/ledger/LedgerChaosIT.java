@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.ShardDocument;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,7 +137,7 @@ class LedgerChaosIT {
             if (saved.get()) {
                 exchange(working, "restore");
                 awaitHealthy(hosts);
-                order.getFirst().ledger("restore", backup(), "--replace").done();
+                order.getFirst().ledger("restore", backup(), "--replace").assertSuccess();
                 counts.merge("restores", 1, Integer::sum);
             }
             count(GoClients.report(working));
@@ -171,7 +171,7 @@ class LedgerChaosIT {
         Files.deleteIfExists(Path.of(backup()));
         host.agent().awaitNone("a backup succeeds", () -> {
             exchange(working, "backup");
-            Ran attempt = host.ledger("backup", backup());
+            CommandResult attempt = host.ledger("backup", backup());
             return attempt.code() == 0 ? List.of() : List.of(attempt.err());
         });
         exchange(working, "saved");

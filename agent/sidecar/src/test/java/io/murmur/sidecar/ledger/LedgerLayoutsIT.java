@@ -44,7 +44,7 @@ class LedgerLayoutsIT {
                     requireNonNull(swarm.agent(pair.getFirst()).ledger()).ledger();
             long session = doomed.openSession(Duration.ofHours(1)).join();
             doomed.acquire("chief", session, 1, Bytes.NONE, Duration.ZERO).join();
-            swarm.at(pair.getFirst(), "ledger put colour red").done();
+            swarm.at(pair.getFirst(), "ledger put colour red").assertSuccess();
             names.removeAll(pair);
             assertEquals(
                     1,
@@ -54,8 +54,8 @@ class LedgerLayoutsIT {
 
             pair.forEach(swarm::stop);
             swarm.awaitLeaders();
-            assertEquals("red", swarm.at(names.getFirst(), "ledger get colour").done());
-            swarm.at(names.getFirst(), "lock --wait=2m chief", "--", "true").done();
+            assertEquals("red", swarm.at(names.getFirst(), "ledger get colour").assertSuccess());
+            swarm.at(names.getFirst(), "lock --wait=2m chief", "--", "true").assertSuccess();
         }
     }
 
@@ -67,8 +67,8 @@ class LedgerLayoutsIT {
             swarm.start("a", Map.of("ledger.bind", "[::1]:" + ports.getFirst()));
             swarm.start("b", Map.of("ledger.bind", "[::1]:" + ports.getLast()));
             swarm.awaitLeaders();
-            swarm.at("a", "ledger put colour red").done();
-            assertEquals("red", swarm.at("b", "ledger get colour").done());
+            swarm.at("a", "ledger put colour red").assertSuccess();
+            assertEquals("red", swarm.at("b", "ledger get colour").assertSuccess());
         }
     }
 }

@@ -8,12 +8,12 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerProofDocument;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.telemetry.Dashboards;
-import io.murmur.sidecar.telemetry.Observed;
+import io.murmur.sidecar.telemetry.ObservedSwarm;
 import io.murmur.sidecar.telemetry.OtlpReceiver;
-import io.murmur.sidecar.telemetry.OtlpReceiver.Told;
+import io.murmur.sidecar.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -68,7 +68,7 @@ class LedgerSwarmIT {
                             "127.0.0.1:" + METRICS.get(NAMES.indexOf(name))));
         }
         swarm.awaitLeaders();
-        Observed.send(Observed.request(swarm.agent("ben"), "/v1/ledger/traced")
+        ObservedSwarm.send(ObservedSwarm.request(swarm.agent("ben"), "/v1/ledger/traced")
                 .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
                 .PUT(BodyPublishers.ofString("value")));
     }
@@ -81,21 +81,21 @@ class LedgerSwarmIT {
 
     @Test
     void anAcknowledgedWriteIsVisibleAtEveryAgent() {
-        String cursor = Json.read(swarm.at("ada", "ledger list --json").done(), LedgerKeysDocument.class)
+        String cursor = Json.read(swarm.at("ada", "ledger list --json").assertSuccess(), LedgerKeysDocument.class)
                 .cursor();
-        swarm.at("ada", "ledger put colour red --if-version=0").done();
-        assertEquals("red", swarm.at("ben", "ledger get colour").done());
-        swarm.at("cleo", "ledger cas colour red blue").done();
+        swarm.at("ada", "ledger put colour red --if-version=0").assertSuccess();
+        assertEquals("red", swarm.at("ben", "ledger get colour").assertSuccess());
+        swarm.at("cleo", "ledger cas colour red blue").assertSuccess();
         assertEquals(1, swarm.at("ada", "ledger cas colour red green").code());
         assertEquals(
-                "colour = blue", swarm.at("ben", "ledger list --prefix=col").done());
-        swarm.at("ben", "ledger delete colour").done();
+                "colour = blue", swarm.at("ben", "ledger list --prefix=col").assertSuccess());
+        swarm.at("ben", "ledger delete colour").assertSuccess();
         assertEquals(1, swarm.at("cleo", "ledger get colour").code());
-        assertEquals("-5", swarm.at("cleo", "ledger add stock -5").done());
+        assertEquals("-5", swarm.at("cleo", "ledger add stock -5").assertSuccess());
         assertEquals(
                 "put colour = red\nput colour = blue\ndelete colour",
                 swarm.at("cleo", "ledger watch --prefix=col --count=3 --since=" + cursor)
-                        .done());
+                        .assertSuccess());
     }
 
     @Test
@@ -114,7 +114,7 @@ class LedgerSwarmIT {
         assertEquals(1, swarm.at("ada", "ledger holders job").code());
     }
 
-    private static CompletableFuture<Ran> lock(String agent, String words, String script, String argument) {
+    private static CompletableFuture<CommandResult> lock(String agent, String words, String script, String argument) {
         return CompletableFuture.supplyAsync(
                 () -> swarm.at(agent, "lock --wait=1m " + words, "--", "sh", "-c", script, argument),
                 Thread.ofPlatform()::start);
@@ -122,18 +122,18 @@ class LedgerSwarmIT {
 
     @Test
     void aProofVerifiesOfflineUnlessItIsAltered() throws Exception {
-        swarm.at("ada", "ledger put price ten").done();
-        String proof = swarm.at("ben", "ledger proof price").done();
+        swarm.at("ada", "ledger put price ten").assertSuccess();
+        String proof = swarm.at("ben", "ledger proof price").assertSuccess();
         String signers = NAMES.stream()
                 .map(name -> swarm.agent(name).node().writer().hex())
                 .collect(Collectors.joining(",", "--signer=", ""));
         String root =
                 "--root=" + Json.read(proof, LedgerProofDocument.class).anchor().root();
 
-        assertTrue(verify(proof, signers).done().startsWith("price = ten"));
-        assertTrue(verify(proof, root).done().startsWith("price = ten"));
-        assertTrue(verify(swarm.at("cleo", "ledger proof none").done(), signers)
-                .done()
+        assertTrue(verify(proof, signers).assertSuccess().startsWith("price = ten"));
+        assertTrue(verify(proof, root).assertSuccess().startsWith("price = ten"));
+        assertTrue(verify(swarm.at("cleo", "ledger proof none").assertSuccess(), signers)
+                .assertSuccess()
                 .startsWith("none is missing"));
         assertEquals(1, verify(proof.replace("\"ten\"", "\"one\""), root).code());
         assertEquals(
@@ -146,21 +146,21 @@ class LedgerSwarmIT {
 
     @Test
     void aWriteIsProvedAfterItsKeyHasChanged() throws Exception {
-        long version = Json.read(swarm.at("ada", "ledger put bid low --json").done(), LedgerKeyDocument.class)
+        long version = Json.read(swarm.at("ada", "ledger put bid low --json").assertSuccess(), LedgerKeyDocument.class)
                 .version();
-        swarm.at("ada", "ledger put bid high").done();
+        swarm.at("ada", "ledger put bid high").assertSuccess();
         String proof =
-                swarm.at("ben", "ledger proof bid --at-version=" + version).done();
+                swarm.at("ben", "ledger proof bid --at-version=" + version).assertSuccess();
         String signer = "--signer=" + swarm.agent("ben").node().writer().hex();
-        assertTrue(verify(proof, signer).done().startsWith("bid = low"));
+        assertTrue(verify(proof, signer).assertSuccess().startsWith("bid = low"));
         assertEquals(
                 1,
                 verify(proof.replace("\"write\":" + version + ",", ""), signer).code());
         assertEquals(1, swarm.at("ben", "ledger proof bid --at-version=999999").code());
     }
 
-    private static Ran verify(String proof, String trusted) throws IOException {
-        return Ran.of(
+    private static CommandResult verify(String proof, String trusted) throws IOException {
+        return CommandResult.of(
                 "ledger",
                 "verify",
                 trusted,
@@ -175,7 +175,7 @@ class LedgerSwarmIT {
                 .forEach(panel -> missing.addAll(panel.metrics()));
         assertTrue(missing.size() > 10);
         for (int port : METRICS) {
-            String scraped = Observed.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
+            String scraped = ObservedSwarm.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
             missing.removeIf(metric -> scraped.contains("\n" + metric + "{"));
         }
         assertEquals(Set.of(), missing);
@@ -189,17 +189,17 @@ class LedgerSwarmIT {
                 "the whole trace",
                 () -> spans(route).count() == 1
                         && spans("replicate").findAny().isPresent()
-                        && spans("apply").map(Told::agent).distinct().count() == 3);
+                        && spans("apply").map(ReceivedSpan::agent).distinct().count() == 3);
 
         assertEquals(
-                spans(route).map(Told::id).toList(),
+                spans(route).map(ReceivedSpan::id).toList(),
                 Stream.concat(spans("replicate"), spans("apply"))
-                        .map(Told::parent)
+                        .map(ReceivedSpan::parent)
                         .distinct()
                         .toList());
     }
 
-    private static Stream<Told> spans(String name) {
+    private static Stream<ReceivedSpan> spans(String name) {
         return receiver.spans().stream()
                 .filter(exported -> exported.trace().equals(TRACE)
                         && exported.span().getName().equals(name));
@@ -209,7 +209,7 @@ class LedgerSwarmIT {
     @Order(Integer.MAX_VALUE)
     void aDeadAgentLosesItsLocksAndAMinorityServesNoReads() throws Exception {
         Path pid = folder.resolve("pid");
-        CompletableFuture<Ran> holder = lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
+        CompletableFuture<CommandResult> holder = lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
         receiver.await("the command runs", () -> pid.toFile().length() > 0);
         assertEquals(1, swarm.at("ada", "lock --wait=0s chief", "--", "true").code());
 
@@ -217,7 +217,7 @@ class LedgerSwarmIT {
         assertEquals(3, holder.join().code());
         assertTrue(
                 ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
-        swarm.at("ada", "lock --ttl=5m --wait=1m chief", "--", "true").done();
+        swarm.at("ada", "lock --ttl=5m --wait=1m chief", "--", "true").assertSuccess();
 
         swarm.stop("ben");
         Sidecar alone = swarm.agent("ada");
@@ -228,7 +228,7 @@ class LedgerSwarmIT {
             assertEquals(
                     503,
                     http.send(
-                                    Observed.request(alone, "/v1/ledger/traced?deadline=200ms")
+                                    ObservedSwarm.request(alone, "/v1/ledger/traced?deadline=200ms")
                                             .build(),
                                     BodyHandlers.discarding())
                             .statusCode());

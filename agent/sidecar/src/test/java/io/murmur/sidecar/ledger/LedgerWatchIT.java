@@ -11,7 +11,7 @@ import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import java.io.BufferedReader;
 import java.io.PipedReader;
 import java.io.PipedWriter;
@@ -58,7 +58,7 @@ class LedgerWatchIT {
             }
             api.put("/v1/ledger/quiet", "at last");
             assertTrue(swarm.at("ada", "ledger watch --prefix=quiet --count=1 --since=" + last)
-                    .done()
+                    .assertSuccess()
                     .contains("at last"));
             assertEquals(
                     1,
@@ -95,7 +95,7 @@ class LedgerWatchIT {
             }
             assertEquals(3, command.join());
             assertTrue(err.toString().contains("cut off") && err.toString().contains(cursor), err.toString());
-            Ran status = swarm.at("ada", "ledger status");
+            CommandResult status = swarm.at("ada", "ledger status");
             assertEquals(1, status.code());
             assertTrue(status.out().contains("replicas answer only at ada"), status.out());
         }
@@ -104,8 +104,8 @@ class LedgerWatchIT {
     @Test
     void theCommandReconnectsAfterSilenceAndEndsIfThatFails() throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<Ran> command = CompletableFuture.supplyAsync(
-                    () -> Ran.of("ledger", "watch", "--idle-timeout=2s", "--api=127.0.0.1:" + frozen.getLocalPort()),
+            CompletableFuture<CommandResult> command = CompletableFuture.supplyAsync(
+                    () -> CommandResult.of("ledger", "watch", "--idle-timeout=2s", "--api=127.0.0.1:" + frozen.getLocalPort()),
                     Thread::startVirtualThread);
             try (Socket first = frozen.accept()) {
                 first.getOutputStream()

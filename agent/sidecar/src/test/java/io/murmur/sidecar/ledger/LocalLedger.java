@@ -31,16 +31,16 @@ public final class LocalLedger implements AutoCloseable {
     private final List<Integer> ports;
 
     /** The exit code and output of a command. */
-    public record Ran(int code, String out, String err) {
-        public static Ran of(String... words) {
+    public record CommandResult(int code, String out, String err) {
+        public static CommandResult of(String... words) {
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
             int code = Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
-            return new Ran(code, out.toString().strip(), err.toString());
+            return new CommandResult(code, out.toString().strip(), err.toString());
         }
 
         /** Asserts that the command succeeded, and returns its output. */
-        public String done() {
+        public String assertSuccess() {
             assertEquals(0, code, out + err);
             return out;
         }
@@ -88,12 +88,12 @@ public final class LocalLedger implements AutoCloseable {
     }
 
     /** Runs a command against an agent. {@code command} is split at spaces; {@code more} is passed unchanged. */
-    public Ran at(String name, String command, String... more) {
+    public CommandResult at(String name, String command, String... more) {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.add("--api=127.0.0.1:"
                 + Objects.requireNonNull(agent(name).api()).bound().getPort());
         words.addAll(List.of(more));
-        return Ran.of(words.toArray(String[]::new));
+        return CommandResult.of(words.toArray(String[]::new));
     }
 
     public void stop(String name) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.process.Processes;
 import io.murmur.sidecar.testing.ProcessSwarm;
@@ -70,10 +70,10 @@ class LockCommandIT {
         LockHandover orphaned = new LockHandover(own, "orphaned");
         List<LockHandover> all = List.of(frozen, revoked, orphaned);
         Process frozenHolder = launch(murmur(frozen.holder(api("ada"), TTL)));
-        List<CompletableFuture<Ran>> holders = List.of(
+        List<CompletableFuture<CommandResult>> holders = List.of(
                 LockHandover.run(revoked.holder(api("ada"), TTL)), LockHandover.run(orphaned.holder(api("cleo"), TTL)));
         all.forEach(LockHandover::awaitHolder);
-        List<CompletableFuture<Ran>> successors = all.stream()
+        List<CompletableFuture<CommandResult>> successors = all.stream()
                 .map(one -> LockHandover.run(one.successor(api("ben"))))
                 .toList();
         all.forEach(one ->
@@ -84,10 +84,10 @@ class LockCommandIT {
                         "ben",
                         "ledger sessions --end="
                                 + lock("revoked").holders().getFirst().session())
-                .done();
+                .assertSuccess();
         swarm.stop("cleo"); // Never restarted, so the other tests use ada and ben.
 
-        successors.forEach(successor -> successor.join().done());
+        successors.forEach(successor -> successor.join().assertSuccess());
         signal(frozenHolder, "CONT");
         assertEquals(3, frozenHolder.waitFor());
         holders.forEach(
@@ -109,7 +109,7 @@ class LockCommandIT {
                 awaitOutput(name);
             }
         }
-        Ran other = swarm.at("ben", "lock --wait=" + TTL + " signals", "--", "true");
+        CommandResult other = swarm.at("ben", "lock --wait=" + TTL + " signals", "--", "true");
         assertEquals(1, other.code(), "the lock outlasts its ttl while the command stops: " + other.err());
         type(lock, "stopped\n");
         assertEquals(7, lock.waitFor());
@@ -157,9 +157,9 @@ class LockCommandIT {
 
         String end =
                 "ledger sessions --end=" + lock("killed").holders().getFirst().session();
-        swarm.at("ben", end).done();
+        swarm.at("ben", end).assertSuccess();
         assertFalse(lock("killed").holders().isEmpty());
-        swarm.at("ben", end + " --force").done();
+        swarm.at("ben", end + " --force").assertSuccess();
         assertEquals(List.of(), lock("killed").holders());
     }
 

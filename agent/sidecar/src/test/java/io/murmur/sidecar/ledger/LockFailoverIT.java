@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.process.Processes;
 import java.io.IOException;
@@ -85,27 +85,27 @@ class LockFailoverIT {
         List<LockHandover> locks = IntStream.range(0, TOGETHER)
                 .mapToObj(number -> new LockHandover(folder, round + "-" + number))
                 .toList();
-        List<CompletableFuture<Ran>> holders = locks.stream()
+        List<CompletableFuture<CommandResult>> holders = locks.stream()
                 .map(lock -> LockHandover.run(lock.holder(api(victim), TTL)))
                 .toList();
         locks.forEach(LockHandover::awaitHolder);
-        List<CompletableFuture<Ran>> successors = locks.stream()
+        List<CompletableFuture<CommandResult>> successors = locks.stream()
                 .map(lock -> LockHandover.run(lock.successor(api(other))))
                 .toList();
         for (int i = 0; i < TOGETHER; i++) {
             LockHandover lock = locks.get(i);
-            CompletableFuture<Ran> successor = successors.get(i);
+            CompletableFuture<CommandResult> successor = successors.get(i);
             Processes.await("a successor waits for " + lock.lock(), () -> successor.isDone() || hasWaiter(other, lock));
         }
         int waiting =
                 (int) locks.stream().filter(lock -> hasWaiter(other, lock)).count();
 
         AutoCloseable repair = inject(fault, victim);
-        for (CompletableFuture<Ran> successor : successors) {
-            successor.get(1, TimeUnit.MINUTES).done();
+        for (CompletableFuture<CommandResult> successor : successors) {
+            successor.get(1, TimeUnit.MINUTES).assertSuccess();
         }
         repair.close();
-        for (CompletableFuture<Ran> holder : holders) {
+        for (CompletableFuture<CommandResult> holder : holders) {
             assertEquals(3, holder.get(1, TimeUnit.MINUTES).code());
         }
         locks.forEach(LockHandover::assertNoOverlap);
@@ -117,14 +117,14 @@ class LockFailoverIT {
         String link = "-n " + ChaosHost.HUB + " link set dev " + victim.name();
         switch (fault) {
             case CUT -> ChaosHost.ip(link + " nomaster");
-            case STOP -> victim.agent().end();
+            case STOP -> victim.agent().stop();
             case KILL -> victim.agent().kill();
         }
         return fault == Fault.CUT ? () -> ChaosHost.ip(link + " master hub") : victim::start;
     }
 
     private static boolean hasWaiter(ChaosHost host, LockHandover lock) {
-        Ran holders = Ran.of("ledger", "holders", "--json", "--api=" + api(host), lock.lock());
+        CommandResult holders = CommandResult.of("ledger", "holders", "--json", "--api=" + api(host), lock.lock());
         return holders.code() == 0
                 && Json.read(holders.out(), LockDocument.class).waiting() == 1;
     }

@@ -2,7 +2,7 @@ package io.murmur.sidecar.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.process.Processes;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,9 +33,9 @@ record LockHandover(Path folder, String lock) {
         return folder.resolve(lock + ".tokens");
     }
 
-    static CompletableFuture<Ran> run(String... words) {
+    static CompletableFuture<CommandResult> run(String... words) {
         return CompletableFuture.supplyAsync(
-                () -> Ran.of(words), Thread.ofPlatform().daemon()::start);
+                () -> CommandResult.of(words), Thread.ofPlatform().daemon()::start);
     }
 
     void awaitHolder() {

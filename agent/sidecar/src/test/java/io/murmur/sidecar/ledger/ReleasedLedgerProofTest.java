@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 class ReleasedLedgerProofTest {
     @Test
     void aProofFromAnEarlierReleaseVerifies() {
-        String output = LocalLedger.Ran.of(
+        String output = LocalLedger.CommandResult.of(
                         "ledger",
                         "verify",
                         "src/test/resources/ledger-proof-1.json",
                         "--signer=654db9dff70b0facd089082f819332eb",
                         "--root=b0400da437611b3914b9fafc67926af79675275681f83aa19017bf607639018b")
-                .done();
+                .assertSuccess();
 
         assertTrue(output.startsWith("price = ten"), output);
     }

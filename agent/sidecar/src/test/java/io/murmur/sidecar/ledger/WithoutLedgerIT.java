@@ -3,7 +3,7 @@ package io.murmur.sidecar.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Launched;
@@ -32,9 +32,9 @@ class WithoutLedgerIT {
                 "JDK_JAVA_OPTIONS",
                 "-Xlog:class+load:file=classes:none");
         try (Program agent = Launched.start(folder, "ada", settings, "--bind=127.0.0.1:0", "--api=" + api)) {
-            agent.awaitAnswer(URI.create("http://" + api + "/v1/health"));
-            assertTrue(Ran.of("ledger", "get", "key", "--api=" + api).err().contains("set ledger.bind"));
-            agent.end();
+            agent.awaitOk(URI.create("http://" + api + "/v1/health"));
+            assertTrue(CommandResult.of("ledger", "get", "key", "--api=" + api).err().contains("set ledger.bind"));
+            agent.stop();
         }
 
         List<String> loaded = Files.readAllLines(folder.resolve("classes"));

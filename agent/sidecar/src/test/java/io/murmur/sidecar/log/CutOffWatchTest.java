@@ -2,7 +2,7 @@ package io.murmur.sidecar.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -20,7 +20,7 @@ class CutOffWatchTest {
     private static View view(Status other, Lifecycle lifecycle) {
         Member self = new Member(1, new Address(0, 1, 1), 1, Status.ALIVE, "ada");
         Member peer = new Member(2, new Address(0, 2, 1), 1, other, "ben");
-        return new View(EMPTY, EMPTY, Roster.of(List.of(self, peer)), List.of(), lifecycle, 0, KeyEnds.NONE, null);
+        return new View(EMPTY, EMPTY, Roster.of(List.of(self, peer)), List.of(), lifecycle, 0, ExpiryIndex.NONE, null);
     }
 
     @Test

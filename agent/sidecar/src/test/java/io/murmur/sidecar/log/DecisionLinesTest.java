@@ -13,7 +13,7 @@ import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Evidence;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hash;
@@ -48,7 +48,7 @@ class DecisionLinesTest {
         Epoch epoch =
                 Epoch.named(null, 0, Hash.ZERO, WeightRule.BALANCED, List.of(new Nominee(BEN, 1, "ben")), new Hasher());
         return new DecisionView(
-                new TreeMap<>(Map.of(0, new BegunEpoch(new SignedEpoch(epoch, Bytes.NONE), null))),
+                new TreeMap<>(Map.of(0, new StartedEpoch(new SignedEpoch(epoch, Bytes.NONE), null))),
                 -1,
                 List.of(new Poll(asked(OPEN, openText), List.of(0L, 0L, 0L), 0)),
                 Map.of(),
@@ -93,7 +93,7 @@ class DecisionLinesTest {
 
     @Test
     void aVoterThatSignsTwoAnswersIsNamedInAWarning() {
-        log(view("roll out v3"), new DecisionEvent.Contradicted(Evidence.Lie.ANSWERS, OwnerKey.idOf(BEN)));
+        log(view("roll out v3"), new DecisionEvent.Equivocated(Evidence.Kind.ANSWERS, OwnerKey.idOf(BEN)));
         assertEquals(
                 List.of("WARNING voter ben signed two answers to one question, so it loses its vote for a week:"
                         + " its key was copied, or it is Byzantine"),
@@ -102,10 +102,10 @@ class DecisionLinesTest {
 
     @Test
     void logsOnlyChangesOfThisAgentsVoterStatus() {
-        log(DecisionView.NONE, new DecisionEvent.EpochBegan(0, 7, false, false));
-        log(DecisionView.NONE, new DecisionEvent.EpochBegan(0, 7, true, false));
-        log(DecisionView.NONE, new DecisionEvent.EpochBegan(1, 6, true, true));
-        log(DecisionView.NONE, new DecisionEvent.EpochBegan(2, 5, false, true));
+        log(DecisionView.NONE, new DecisionEvent.EpochStarted(0, 7, false, false));
+        log(DecisionView.NONE, new DecisionEvent.EpochStarted(0, 7, true, false));
+        log(DecisionView.NONE, new DecisionEvent.EpochStarted(1, 6, true, true));
+        log(DecisionView.NONE, new DecisionEvent.EpochStarted(2, 5, false, true));
         assertEquals(
                 List.of(
                         "INFO this agent is now one of 7 voters",

@@ -9,7 +9,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.health.Troubles.Report;
-import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.security.OpenResult;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -24,8 +24,8 @@ class IsolationWatchTest {
             new IsolationWatch(List.of(new HostPort("seed.example", 7946)), troubles, () -> now);
 
     private List<Trouble> kinds() {
-        watch.look();
-        return troubles.now().stream().map(Report::trouble).toList();
+        watch.tick();
+        return troubles.active().stream().map(Report::trouble).toList();
     }
 
     @Test
@@ -34,7 +34,7 @@ class IsolationWatchTest {
         assertEquals(List.of(), kinds());
         now += IsolationWatch.SEED_TIMEOUT_NANOS;
         assertEquals(List.of(Trouble.SEEDS), kinds());
-        String reason = troubles.now().iterator().next().reason();
+        String reason = troubles.active().iterator().next().reason();
         assertTrue(reason.contains("seed.example:7946"), reason);
         watch.event(new Event.LifecycleChanged(Lifecycle.READY));
         assertEquals(List.of(), kinds());
@@ -44,10 +44,10 @@ class IsolationWatchTest {
     void agentsWithAnotherKeyAreATroubleUntilTheyAreSilent() {
         for (int i = 0; i < IsolationWatch.REJECTIONS_MIN; i++) {
             assertEquals(List.of(), kinds(), "a single datagram may be stray traffic");
-            watch.openFailed(Opening.OTHER_KEY, NON_MEMBER);
+            watch.openFailed(OpenResult.OTHER_KEY, NON_MEMBER);
         }
         assertEquals(List.of(Trouble.KEY), kinds());
-        String reason = troubles.now().iterator().next().reason();
+        String reason = troubles.active().iterator().next().reason();
         assertTrue(reason.contains("127.0.0.1:7956") && reason.contains("security.keys"), reason);
         now += IsolationWatch.QUIET_NANOS;
         assertEquals(List.of(), kinds());
@@ -56,18 +56,18 @@ class IsolationWatchTest {
     @Test
     void aRejectedEnvelopeVersionIsATrouble() {
         for (int i = 0; i < IsolationWatch.REJECTIONS_MIN; i++) {
-            watch.openFailed(Opening.OTHER_VERSION, NON_MEMBER);
+            watch.openFailed(OpenResult.OTHER_VERSION, NON_MEMBER);
         }
         assertEquals(List.of(Trouble.KEY), kinds());
-        String reason = troubles.now().iterator().next().reason();
+        String reason = troubles.active().iterator().next().reason();
         assertTrue(reason.contains("security.envelopeMin"), reason);
     }
 
     @Test
     void malformedAndReplayedDatagramsRaiseNoTrouble() {
         for (int i = 0; i < 100; i++) {
-            watch.openFailed(Opening.MALFORMED, NON_MEMBER);
-            watch.openFailed(Opening.REPLAYED, NON_MEMBER);
+            watch.openFailed(OpenResult.MALFORMED, NON_MEMBER);
+            watch.openFailed(OpenResult.REPLAYED, NON_MEMBER);
         }
         assertEquals(List.of(), kinds());
     }

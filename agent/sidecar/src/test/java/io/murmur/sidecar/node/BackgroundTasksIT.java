@@ -30,7 +30,7 @@ class BackgroundTasksIT {
         CountDownLatch resolving = new CountDownLatch(1);
         CountDownLatch resolved = new CountDownLatch(1);
         CountDownLatch saves = new CountDownLatch(3);
-        try (Party party = new Party(Sockets.AUTO);
+        try (NodeSwarm party = new NodeSwarm(Sockets.AUTO);
                 DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             Node node = party.join();
             BackgroundTasks tasks = new BackgroundTasks(store);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.murmur.config.Sockets;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.ending.Lifetime;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -25,7 +25,7 @@ class LargeValuesIT {
 
     @Test
     void overwrittenValuesAreSweptToMakeSpace() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node agent =
                     swarm.join(new EphemeralStore(3 * LENGTH)); // the new value is stored before the old one is swept
             write(agent, 0, 0);
@@ -39,11 +39,11 @@ class LargeValuesIT {
 
     @Test
     void referencedValuesAreNeverSwept() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node agent = swarm.join(new EphemeralStore(2 * LENGTH));
             write(agent, 0, 0);
             write(agent, 1, 1);
-            assertEquals(new Outcome.Refused(Refusal.FULL), write(agent, 2, 2));
+            assertEquals(new Outcome.Rejected(WriteRejection.FULL), write(agent, 2, 2));
             agent.delete(new byte[] {1}, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                     .join();
             written(write(agent, 2, 2));
@@ -53,7 +53,7 @@ class LargeValuesIT {
 
     @Test
     void concurrentWritersLoseNoValue() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             int keys = 8;
             Node agent = swarm.join(new EphemeralStore((keys + 1L) * LENGTH));
             List<CompletableFuture<Void>> writers = new ArrayList<>();
@@ -76,7 +76,7 @@ class LargeValuesIT {
     }
 
     private static Outcome write(Node agent, int key, int fill) {
-        return agent.refer(
+        return agent.putLarge(
                         new byte[] {(byte) key},
                         value(fill).toArray(),
                         Scope.SWARM,

@@ -15,7 +15,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.security.Envelope;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
@@ -43,11 +43,11 @@ class NodeIT {
             value = Sockets.class,
             names = {"AUTO", "NIO"})
     void twoAgentsShareWhatOneWritesAndDeletes(Sockets sockets) throws InterruptedException {
-        try (Party swarm = new Party(sockets)) {
+        try (NodeSwarm swarm = new NodeSwarm(sockets)) {
             swarm.join();
             swarm.join();
             swarm.awaitComplete();
-            Party.put(swarm.nodes().getFirst(), "colour", "blue");
+            NodeSwarm.put(swarm.nodes().getFirst(), "colour", "blue");
             swarm.awaitEverywhere("colour", "blue");
             swarm.nodes()
                     .getLast()
@@ -59,7 +59,7 @@ class NodeIT {
 
     @Test
     void aKilledAgentIsDeclaredDeadAndALeavingOneLeft() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             for (int i = 0; i < 5; i++) {
                 swarm.join();
             }
@@ -73,14 +73,14 @@ class NodeIT {
             swarm.await(
                     "one dead", () -> swarm.hasStatus(observer, killed.self().id(), Status.DEAD));
             swarm.await("one left", () -> swarm.hasStatus(observer, left.self().id(), Status.LEFT));
-            Party.put(observer, "still", "here");
+            NodeSwarm.put(observer, "still", "here");
             swarm.awaitEverywhere("still", "here");
         }
     }
 
     @Test
     void aBurstOfWritesIsQueuedRatherThanRejected() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node writer = swarm.join();
             Node reader = swarm.join();
             swarm.awaitComplete();
@@ -92,7 +92,7 @@ class NodeIT {
 
     @Test
     void queuedWritesCompleteWhenTheAgentIsKilled() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node writer = swarm.join();
             swarm.join();
             swarm.awaitComplete();
@@ -111,25 +111,25 @@ class NodeIT {
 
     @Test
     void valuesLongerThanADatagramAreFragmented() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             swarm.join();
             swarm.join();
             swarm.awaitComplete();
             String longText = "long ".repeat(3_000);
-            Party.put(swarm.nodes().getFirst(), "long", longText);
+            NodeSwarm.put(swarm.nodes().getFirst(), "long", longText);
             swarm.awaitEverywhere("long", longText);
         }
     }
 
     @Test
     void valuesByReferenceReachOthersAndMatchTheirHash() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node writer = swarm.join();
             Node reader = swarm.join();
             swarm.awaitComplete();
             byte[] value = new byte[300_000];
             new Random(5).nextBytes(value);
-            Outcome outcome = writer.refer(
+            Outcome outcome = writer.putLarge(
                             new byte[] {1}, value, Scope.SWARM, Lifetime.FOREVER, Condition.NONE, Creation.UNTRACED)
                     .join();
             Entry entry = assertInstanceOf(Outcome.Written.class, outcome).entry();
@@ -142,19 +142,19 @@ class NodeIT {
     @Test
     void aRestartedAgentKeepsItsIdAndEntriesWithAHigherIncarnation(@TempDir Path directory)
             throws InterruptedException, StoreException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node observer = swarm.join();
             Node first = swarm.join(store(directory));
             swarm.awaitComplete();
-            Party.put(first, "kept", "over the restart");
+            NodeSwarm.put(first, "kept", "over the restart");
             first.put("mine".getBytes(StandardCharsets.UTF_8), new byte[] {1}, Scope.AGENT)
                     .join();
             first.close();
             Node second = swarm.join(store(directory));
             assertEquals(first.self().id(), second.self().id());
             assertTrue(second.self().incarnation() > first.self().incarnation());
-            assertNotNull(second.view().find(Scope.AGENT, Party.place(Scope.AGENT, "mine")));
-            assertEquals("over the restart", Party.text(second, "kept"));
+            assertNotNull(second.view().find(Scope.AGENT, NodeSwarm.place(Scope.AGENT, "mine")));
+            assertEquals("over the restart", NodeSwarm.text(second, "kept"));
             swarm.await("the new incarnation is known", () -> {
                 var member = observer.view().roster().find(second.self().id());
                 return member != null
@@ -170,7 +170,7 @@ class NodeIT {
 
     @Test
     void hostileDatagramsAtTheSocketAreCountedAndChangeNothing() throws IOException, InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO);
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO);
                 DatagramSocket outsider = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             Node node = swarm.join();
             swarm.join();
@@ -185,7 +185,7 @@ class NodeIT {
             byte[] sealed = new byte[2_000];
             Keyring other = Keyring.of("party", List.of(Keyring.generate(new SecureRandom())));
             send(outsider, node, sealed, seal(other, sealed, random));
-            swarm.await("another key is counted", () -> swarm.count(Opening.OTHER_KEY) > 0);
+            swarm.await("another key is counted", () -> swarm.count(OpenResult.OTHER_KEY) > 0);
             // the right key but random plaintext, which the kernel must reject
             for (int i = 0; i < 200; i++) {
                 send(outsider, node, sealed, seal(swarm.keyring(), sealed, random));
@@ -193,8 +193,8 @@ class NodeIT {
             int length = seal(swarm.keyring(), sealed, random);
             sealed[length - 1] ^= 1;
             send(outsider, node, sealed, length);
-            swarm.await("a forged one is counted", () -> swarm.count(Opening.FORGED) > 0);
-            Party.put(node, "after", "the storm");
+            swarm.await("a forged one is counted", () -> swarm.count(OpenResult.FORGED) > 0);
+            NodeSwarm.put(node, "after", "the storm");
             swarm.awaitEverywhere("after", "the storm");
             assertEquals(1, node.view().state().size());
         }
@@ -205,7 +205,7 @@ class NodeIT {
         byte[] plaintext = new byte[Envelope.STAMP_BYTES + 1 + length];
         random.nextBytes(plaintext);
         plaintext[Envelope.STAMP_BYTES] = 1;
-        return new Envelope(keyring, new Envelope.Terms(1, 1_200, 1), new SecureRandom(), () -> 0)
+        return new Envelope(keyring, new Envelope.Settings(1, 1_200, 1), new SecureRandom(), () -> 0)
                 .seal(1 + random.nextInt(2), plaintext, Envelope.STAMP_BYTES, length, into);
     }
 

@@ -18,7 +18,7 @@ class OwnWritesIT {
 
     @Test
     void aWriteIsVisibleBeforeItIsAcknowledged() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node alone = swarm.join();
             assertEquals(texts(), read(writes(alone)));
         }
@@ -26,7 +26,7 @@ class OwnWritesIT {
 
     @Test
     void aQueuedWriteIsVisibleBeforeItIsAcknowledged() throws InterruptedException {
-        try (Party swarm = new Party(Sockets.AUTO)) {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
             Node writer = swarm.join();
             swarm.join();
             swarm.awaitComplete();
@@ -45,7 +45,7 @@ class OwnWritesIT {
 
     private static CompletableFuture<@Nullable String> written(Node node, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return node.put(bytes, bytes, Scope.SWARM).thenApply(outcome -> Party.text(node, text));
+        return node.put(bytes, bytes, Scope.SWARM).thenApply(outcome -> NodeSwarm.text(node, text));
     }
 
     private static List<@Nullable String> read(List<CompletableFuture<@Nullable String>> reads) {

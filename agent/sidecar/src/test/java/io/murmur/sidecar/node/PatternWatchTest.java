@@ -24,7 +24,7 @@ class PatternWatchTest {
         PatternWatch watch =
                 new PatternWatch(() -> TimeUnit.SECONDS.toNanos(seconds), () -> Instant.ofEpochSecond(seconds));
         watch.start(() -> 20);
-        watch.follows(notified::add);
+        watch.addListener(notified::add);
         for (int i = 0; i < 6; i++) {
             Member member = new Member(i, new Address(0, i, 7946), 1, Status.DEAD, "member " + i);
             watch.event(new Event.MemberChanged(member, Status.ALIVE));
@@ -33,9 +33,9 @@ class PatternWatchTest {
         Pattern pattern = new Pattern(PatternKind.CASCADE, "", 4, 3);
         assertEquals(List.of(new PatternWatch.Current(pattern, Instant.ofEpochSecond(1_015))), watch.current());
         assertEquals(List.of(pattern), notified);
-        assertEquals("4 members died one after the other", PatternWatch.words(pattern));
+        assertEquals("4 members died one after the other", PatternWatch.describe(pattern));
         for (int i = 0; i < 300; i++, seconds++) {
-            watch.event(new Event.RoundBegan(3, 0));
+            watch.event(new Event.RoundStarted(3, 0));
         }
         assertEquals(List.of(), watch.current());
     }

@@ -20,7 +20,7 @@ class SeedsIT {
 
     @Test
     void membersThatHaveLeftAreNotSavedAsPeers() throws Exception {
-        try (Party swarm = new Party(Sockets.AUTO);
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO);
                 DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             Node last = swarm.join(store);
             Node other = swarm.join();

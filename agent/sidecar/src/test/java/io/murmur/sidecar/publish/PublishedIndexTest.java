@@ -101,12 +101,12 @@ class PublishedIndexTest {
     @Test
     void aSweepRemovesVanishedEntriesButSparesThoseNewerThanTheView() {
         receive(put(ADA, 1, "a1"));
-        index.shown();
+        index.viewPublished();
         receive(put(BEN, 1, "b1"));
         index.sweep(PublishedIndexTest::state);
         assertEquals(List.of("b1"), values());
 
-        index.shown();
+        index.viewPublished();
         index.sweep(() -> state(put(BEN, 1, "b1")));
         assertEquals(List.of(">a1", ">b1", "a1>"), changes);
     }

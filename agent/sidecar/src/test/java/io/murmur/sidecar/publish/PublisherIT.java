@@ -42,7 +42,7 @@ class PublisherIT implements Observer {
 
     @Override
     public void event(Event event) {
-        if (event instanceof Event.WriteRefused) {
+        if (event instanceof Event.WriteRejected) {
             rejections.incrementAndGet();
         }
         if (event instanceof Event.EntryWritten written
@@ -99,7 +99,7 @@ class PublisherIT implements Observer {
     void retriesARejectedWriteUntilItIsWithdrawn() {
         Bytes tooLarge = Bytes.of(new byte[1 << 20]);
         assertInstanceOf(
-                Outcome.Refused.class,
+                Outcome.Rejected.class,
                 publisher.publish(NAME, tooLarge, Lifetime.FOREVER).join());
         publisher.reconcile();
         publisher.withdraw(NAME).join();

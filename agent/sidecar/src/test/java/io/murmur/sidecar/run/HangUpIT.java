@@ -40,7 +40,7 @@ class HangUpIT {
                     0,
                     new ProcessBuilder(kill, "-HUP", "" + agent.pid()).start().waitFor());
             agent.await("it rejects the file", () -> agent.log().contains("the configuration stays as it was"));
-            agent.end();
+            agent.stop();
         }
     }
 

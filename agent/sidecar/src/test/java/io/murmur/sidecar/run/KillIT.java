@@ -61,14 +61,14 @@ class KillIT {
         }
         try (Program agent = start()) {
             CheckedWriter.compare(writers);
-            agent.end();
+            agent.stop();
         }
     }
 
     private Program start() throws Exception {
         Program agent = Program.start("agent", folder, ProcessSwarm.command(), environment);
         try {
-            agent.awaitAnswer(URI.create(api + "/v1/health/ready"));
+            agent.awaitOk(URI.create(api + "/v1/health/ready"));
             return agent;
         } catch (Exception | AssertionError e) {
             agent.close();

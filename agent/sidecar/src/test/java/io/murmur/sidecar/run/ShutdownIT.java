@@ -34,8 +34,8 @@ class ShutdownIT {
                 ada.await(
                         "ada logs that ben joined",
                         () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ joined\n.*"));
-                ben.end();
-                assertEquals(0, ben.awaitEnd(), ben.log());
+                ben.stop();
+                assertEquals(0, ben.awaitExit(), ben.log());
                 assertTrue(ben.log().contains("has left the swarm"), ben.log());
             }
             ada.await(

@@ -37,7 +37,7 @@ class EnvelopeProperties {
             @ForAll @Size(max = MTU - Envelope.OVERHEAD_BYTES) byte[] datagram,
             @ForAll @IntRange(min = 1, max = 2) int v) {
         byte[] sealed = seal(v, envelope("swarm", KEY), datagram);
-        assertEquals(Opening.OPENED, open(receiver, sealed));
+        assertEquals(OpenResult.OPENED, open(receiver, sealed));
         assertEquals(v, receiver.version());
         assertEquals(datagram.length, receiver.length());
         int end = Envelope.STAMP_BYTES + datagram.length;
@@ -57,7 +57,7 @@ class EnvelopeProperties {
                 ? Math.floorMod(position / 3, 25)
                 : Math.floorMod(position, sealed.length);
         sealed[changed] ^= (byte) (1 << bit);
-        assertNotEquals(Opening.OPENED, open(receiver, sealed));
+        assertNotEquals(OpenResult.OPENED, open(receiver, sealed));
     }
 
     @Property
@@ -65,7 +65,7 @@ class EnvelopeProperties {
             @ForAll @Size(max = 200) byte[] datagram, @ForAll @IntRange(max = 300) int length) {
         byte[] sealed = seal(2, envelope("swarm", KEY), datagram);
         if (length != sealed.length) {
-            assertNotEquals(Opening.OPENED, open(receiver, Arrays.copyOf(sealed, length)));
+            assertNotEquals(OpenResult.OPENED, open(receiver, Arrays.copyOf(sealed, length)));
         }
     }
 
@@ -75,22 +75,22 @@ class EnvelopeProperties {
         if (noise.length > 0) {
             noise[0] = (byte) version;
         }
-        assertNotEquals(Opening.OPENED, open(receiver, noise));
+        assertNotEquals(OpenResult.OPENED, open(receiver, noise));
     }
 
     @Example
     void rejectsAReplay() {
         for (int version = 1; version <= 2; version++) {
             byte[] sealed = seal(version, envelope("swarm", KEY), new byte[100]);
-            assertEquals(Opening.OPENED, open(receiver, sealed));
-            assertEquals(Opening.REPLAYED, open(receiver, sealed));
+            assertEquals(OpenResult.OPENED, open(receiver, sealed));
+            assertEquals(OpenResult.REPLAYED, open(receiver, sealed));
         }
     }
 
     @Example
     void distinguishesAnotherSwarmFromAnotherKey() {
-        assertEquals(Opening.OTHER_SWARM, open(receiver, seal(2, envelope("other", KEY), new byte[100])));
-        assertEquals(Opening.OTHER_KEY, open(receiver, seal(2, envelope("swarm", OTHER), new byte[100])));
+        assertEquals(OpenResult.OTHER_SWARM, open(receiver, seal(2, envelope("other", KEY), new byte[100])));
+        assertEquals(OpenResult.OTHER_KEY, open(receiver, seal(2, envelope("swarm", OTHER), new byte[100])));
     }
 
     @Example
@@ -99,7 +99,7 @@ class EnvelopeProperties {
             byte[] sealed = seal(version, envelope("other", KEY), new byte[100]);
             byte[] mine = seal(version, envelope("swarm", KEY), new byte[100]);
             System.arraycopy(mine, 1, sealed, 1, 2);
-            assertEquals(Opening.FORGED, open(receiver, sealed));
+            assertEquals(OpenResult.FORGED, open(receiver, sealed));
         }
     }
 
@@ -109,26 +109,26 @@ class EnvelopeProperties {
         Envelope both = envelope("swarm", OTHER, KEY);
         Envelope next = envelope("swarm", OTHER);
         for (int version = 1; version <= 2; version++) {
-            assertEquals(Opening.OPENED, open(both, seal(version, old, new byte[10])));
+            assertEquals(OpenResult.OPENED, open(both, seal(version, old, new byte[10])));
             byte[] fromBoth = seal(version, both, new byte[10]);
-            assertEquals(Opening.OPENED, open(next, fromBoth));
-            assertEquals(Opening.OTHER_KEY, open(old, fromBoth));
+            assertEquals(OpenResult.OPENED, open(next, fromBoth));
+            assertEquals(OpenResult.OTHER_KEY, open(old, fromBoth));
         }
     }
 
     @Example
     void replayWindowsAreBoundedAndTheOldestIsEvicted() {
         for (int version = 1; version <= 2; version++) {
-            Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Terms(1, MTU, 2), RANDOM, () -> 0);
+            Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Settings(1, MTU, 2), RANDOM, () -> 0);
             byte[] first = seal(version, envelope("swarm", KEY), new byte[1]);
             byte[] last = first;
-            assertEquals(Opening.OPENED, open(bounded, first));
+            assertEquals(OpenResult.OPENED, open(bounded, first));
             for (int i = 0; i < 2; i++) {
                 last = seal(version, envelope("swarm", KEY), new byte[1]);
-                assertEquals(Opening.OPENED, open(bounded, last));
+                assertEquals(OpenResult.OPENED, open(bounded, last));
             }
-            assertEquals(Opening.REPLAYED, open(bounded, last));
-            assertEquals(Opening.OPENED, open(bounded, first));
+            assertEquals(OpenResult.REPLAYED, open(bounded, last));
+            assertEquals(OpenResult.OPENED, open(bounded, first));
         }
     }
 
@@ -150,9 +150,9 @@ class EnvelopeProperties {
     void versionTwoCarriesTheSendersWallClock() {
         nowMillis = 1_797_562_800_123L;
         Envelope sender = envelope("swarm", KEY);
-        assertEquals(Opening.OPENED, open(receiver, seal(2, sender, new byte[9])));
+        assertEquals(OpenResult.OPENED, open(receiver, seal(2, sender, new byte[9])));
         assertEquals(nowMillis, receiver.sentMillis());
-        assertEquals(Opening.OPENED, open(receiver, seal(1, sender, new byte[9])));
+        assertEquals(OpenResult.OPENED, open(receiver, seal(1, sender, new byte[9])));
         assertEquals(Envelope.NO_TIMESTAMP, receiver.sentMillis());
     }
 
@@ -160,26 +160,26 @@ class EnvelopeProperties {
     void useOfVersionOneIsRelayedAndExpiresAfterAnHour() {
         Envelope other = envelope("swarm", KEY);
         Envelope third = envelope("swarm", KEY);
-        assertEquals(Opening.OPENED, open(other, seal(2, receiver, new byte[9])));
+        assertEquals(OpenResult.OPENED, open(other, seal(2, receiver, new byte[9])));
         assertFalse(other.isVersionOneInUse());
-        assertEquals(Opening.OPENED, open(receiver, seal(1, envelope("swarm", KEY), new byte[9])));
-        assertEquals(Opening.OPENED, open(other, seal(2, receiver, new byte[9])));
-        assertEquals(Opening.OPENED, open(third, seal(2, other, new byte[9])));
+        assertEquals(OpenResult.OPENED, open(receiver, seal(1, envelope("swarm", KEY), new byte[9])));
+        assertEquals(OpenResult.OPENED, open(other, seal(2, receiver, new byte[9])));
+        assertEquals(OpenResult.OPENED, open(third, seal(2, other, new byte[9])));
         assertTrue(third.isVersionOneInUse());
         for (int minute = 0; minute < 61; minute++) {
             // they keep relaying the stamp to each other
             nowMillis += 60_000;
-            assertEquals(Opening.OPENED, open(third, seal(2, other, new byte[9])));
-            assertEquals(Opening.OPENED, open(other, seal(2, third, new byte[9])));
+            assertEquals(OpenResult.OPENED, open(third, seal(2, other, new byte[9])));
+            assertEquals(OpenResult.OPENED, open(other, seal(2, third, new byte[9])));
         }
         assertFalse(other.isVersionOneInUse() || third.isVersionOneInUse());
     }
 
     @Example
     void rejectsVersionOneWhenDisabled() {
-        Envelope strict = new Envelope(ring("swarm", KEY), new Envelope.Terms(2, MTU, 2), RANDOM, () -> 0);
-        assertEquals(Opening.OTHER_VERSION, open(strict, seal(1, envelope("swarm", KEY), new byte[9])));
-        assertEquals(Opening.OPENED, open(strict, seal(2, envelope("swarm", KEY), new byte[9])));
+        Envelope strict = new Envelope(ring("swarm", KEY), new Envelope.Settings(2, MTU, 2), RANDOM, () -> 0);
+        assertEquals(OpenResult.OTHER_VERSION, open(strict, seal(1, envelope("swarm", KEY), new byte[9])));
+        assertEquals(OpenResult.OPENED, open(strict, seal(2, envelope("swarm", KEY), new byte[9])));
     }
 
     @Property
@@ -200,14 +200,14 @@ class EnvelopeProperties {
     }
 
     private Envelope envelope(String swarm, String... keys) {
-        return new Envelope(ring(swarm, keys), new Envelope.Terms(1, MTU, 64), RANDOM, () -> nowMillis);
+        return new Envelope(ring(swarm, keys), new Envelope.Settings(1, MTU, 64), RANDOM, () -> nowMillis);
     }
 
     private static Keyring ring(String swarm, String... keys) {
         return Keyring.of(swarm, List.of(keys));
     }
 
-    private static Opening open(Envelope envelope, byte[] sealed) {
+    private static OpenResult open(Envelope envelope, byte[] sealed) {
         return envelope.open(sealed, 0, sealed.length);
     }
 

@@ -89,7 +89,7 @@ class OwnEntryExpiryIT {
                         Outcome.Written.class,
                         services.register(ServiceSpec.read("web", "{port: 80}")).join())
                 .entry();
-        long endMillis = ada.node().view().ends().endMillis(first);
+        long endMillis = ada.node().view().ends().expiryMillis(first);
 
         Eventually.until(() -> services.find("web", ANY).getFirst().version() > first.version());
 

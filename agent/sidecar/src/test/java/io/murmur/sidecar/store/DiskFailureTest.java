@@ -51,14 +51,14 @@ class DiskFailureTest {
             setState(store, SavedStates.state(100, 2));
             CompletionException failed =
                     assertThrows(CompletionException.class, () -> store.saved().join());
-            Troubles.Report report = troubles.now().iterator().next();
+            Troubles.Report report = troubles.active().iterator().next();
             assertEquals(Trouble.STORE, report.trouble());
             assertTrue(report.reason().contains(torn ? "Input/output error" : "No space left on device"));
             assertTrue(String.valueOf(failed.getMessage()).contains(torn ? "Input/output" : "No space left"));
             setState(store, last);
             FaultyDisk.inject(Fault.NONE);
             store.saved().join();
-            assertTrue(troubles.now().isEmpty());
+            assertTrue(troubles.active().isEmpty());
         }
         try (DiskStore store = open()) {
             assertEquals(last, SavedStates.EMPTY.apply(store.restored().entries()));
@@ -93,16 +93,16 @@ class DiskFailureTest {
         try (DiskStore store = open()) {
             setState(store, SavedStates.EMPTY);
             ElectionStore elections = store.elections();
-            elections.kept(1, FOUNDING);
+            elections.load(1, FOUNDING);
             FaultyDisk.inject(Fault.FULL);
-            assertFalse(elections.keep(1, 7, 3));
-            assertFalse(elections.keep(1, 7, 3));
+            assertFalse(elections.persist(1, 7, 3));
+            assertFalse(elections.persist(1, 7, 3));
             FaultyDisk.inject(Fault.NONE);
             store.saved().join();
-            assertTrue(elections.keep(1, 7, 3));
+            assertTrue(elections.persist(1, 7, 3));
         }
         try (DiskStore store = open()) {
-            assertEquals(new HardState(7, 3, FOUNDING, false), store.elections().kept(1, FOUNDING));
+            assertEquals(new HardState(7, 3, FOUNDING, false), store.elections().load(1, FOUNDING));
         }
     }
 
@@ -111,7 +111,7 @@ class DiskFailureTest {
     void aHungDiskDoesNotBlockCallers() throws StoreException {
         try (DiskStore store = open()) {
             setState(store, SavedStates.EMPTY);
-            store.elections().kept(1, FOUNDING);
+            store.elections().load(1, FOUNDING);
             store.saved().join();
             CountDownLatch resumed = new CountDownLatch(1);
             FaultyDisk.inject((file, bytes, position) -> {
@@ -121,12 +121,12 @@ class DiskFailureTest {
                     throw new IOException(e);
                 }
             });
-            assertFalse(store.elections().keep(1, 7, 3));
+            assertFalse(store.elections().persist(1, 7, 3));
             store.save();
             assertFalse(store.saved().isDone());
             resumed.countDown();
             store.saved().join();
-            assertTrue(store.elections().keep(1, 7, 3));
+            assertTrue(store.elections().persist(1, 7, 3));
         }
     }
 

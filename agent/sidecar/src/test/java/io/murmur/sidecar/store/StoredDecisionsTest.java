@@ -37,7 +37,7 @@ class StoredDecisionsTest {
 
     /** Retries until the changes are durable, as a voter does. */
     private static void keep(DiskStore store, Map<String, Bytes> changes) {
-        while (!store.decisions().keep(changes)) {
+        while (!store.decisions().persist(changes)) {
             store.saved().join();
         }
     }
@@ -49,27 +49,27 @@ class StoredDecisionsTest {
         keep(first, Map.of("state", TWO, "ballot/1", Bytes.NONE, "ballot/2", TWO));
         first.abandon();
         DiskStore second = open();
-        assertEquals(Map.of("state", TWO, "ballot/2", TWO), second.decisions().kept());
+        assertEquals(Map.of("state", TWO, "ballot/2", TWO), second.decisions().readAll());
         second.close();
         DiskStore.renewIdentity(directory);
         try (DiskStore another = open()) {
-            assertEquals(Map.of(), another.decisions().kept(), "a new agent has not voted");
+            assertEquals(Map.of(), another.decisions().readAll(), "a new agent has not voted");
         }
     }
 
     @Test
     void aRetryDoesNotWaitForLaterChanges() {
         StoredDecisions memory = new StoredDecisions(Map.of(), () -> {});
-        assertFalse(memory.keep(Map.of("ballot/1", ONE)));
+        assertFalse(memory.persist(Map.of("ballot/1", ONE)));
         try (MVStore file = MVStore.open(null)) {
             memory.write(file.openMap("decisions"), true);
         }
         memory.synced();
 
-        assertFalse(memory.keep(Map.of("ballot/2", TWO)));
+        assertFalse(memory.persist(Map.of("ballot/2", TWO)));
 
-        assertTrue(memory.keep(Map.of("ballot/1", ONE)));
-        assertFalse(memory.keep(Map.of("ballot/1", TWO)));
+        assertTrue(memory.persist(Map.of("ballot/1", ONE)));
+        assertFalse(memory.persist(Map.of("ballot/1", TWO)));
     }
 
     @Test
@@ -83,7 +83,7 @@ class StoredDecisionsTest {
         }
         try (DiskStore store = open()) {
             assertEquals(id, store.owner().id());
-            assertEquals(Map.of(), store.decisions().kept());
+            assertEquals(Map.of(), store.decisions().readAll());
             keep(store, Map.of("state", ONE));
         }
     }
@@ -94,21 +94,21 @@ class StoredDecisionsTest {
             DecisionStore decisions = store.decisions();
             keep(store, Map.of("state", ONE));
             FaultyDisk.inject(Fault.FULL);
-            assertFalse(decisions.keep(Map.of("state", TWO)));
-            assertFalse(decisions.keep(Map.of("state", TWO)));
+            assertFalse(decisions.persist(Map.of("state", TWO)));
+            assertFalse(decisions.persist(Map.of("state", TWO)));
             FaultyDisk.inject(Fault.NONE);
             store.saved().join();
-            assertTrue(decisions.keep(Map.of("state", TWO)));
+            assertTrue(decisions.persist(Map.of("state", TWO)));
         }
         try (DiskStore store = open()) {
-            assertEquals(Map.of("state", TWO), store.decisions().kept());
+            assertEquals(Map.of("state", TWO), store.decisions().readAll());
         }
     }
 
     @Test
     void anEphemeralStoreRetainsRecordsInMemory() {
         EphemeralStore store = new EphemeralStore(1);
-        assertTrue(store.decisions().keep(Map.of("state", ONE)));
-        assertEquals(Map.of("state", ONE), store.decisions().kept());
+        assertTrue(store.decisions().persist(Map.of("state", ONE)));
+        assertEquals(Map.of("state", ONE), store.decisions().readAll());
     }
 }

@@ -38,17 +38,17 @@ class StoredElectionsTest {
     void electionStateSurvivesARestart() throws StoreException {
         try (DiskStore store = open()) {
             ElectionStore keeper = store.elections();
-            assertEquals(HardState.fresh(FOUNDING), keeper.kept(1, FOUNDING));
-            keeper.keep(1, 7, 3);
-            keeper.keep(1, LATER);
-            keeper.keep(1, 8, 5);
-            keeper.kept(2, FOUNDING);
+            assertEquals(HardState.fresh(FOUNDING), keeper.load(1, FOUNDING));
+            keeper.persist(1, 7, 3);
+            keeper.persist(1, LATER);
+            keeper.persist(1, 8, 5);
+            keeper.load(2, FOUNDING);
         }
         try (DiskStore store = open()) {
             ElectionStore keeper = store.elections();
-            assertEquals(new HardState(8, 5, LATER, false), keeper.kept(1, Configuration.NONE));
-            assertEquals(new HardState(0, HardState.NOBODY, FOUNDING, false), keeper.kept(2, Configuration.NONE));
-            assertEquals(HardState.fresh(LATER), keeper.kept(3, LATER));
+            assertEquals(new HardState(8, 5, LATER, false), keeper.load(1, Configuration.NONE));
+            assertEquals(new HardState(0, HardState.NO_MEMBER, FOUNDING, false), keeper.load(2, Configuration.NONE));
+            assertEquals(HardState.fresh(LATER), keeper.load(3, LATER));
         }
     }
 
@@ -68,20 +68,20 @@ class StoredElectionsTest {
 
     @Test
     void reportsDurabilityAndDoesNotRewriteOnARetry() {
-        elections.kept(1, FOUNDING);
+        elections.load(1, FOUNDING);
         durable.set(false);
-        assertFalse(elections.keep(1, 1, 3));
-        assertFalse(elections.keep(1, LATER));
+        assertFalse(elections.persist(1, 1, 3));
+        assertFalse(elections.persist(1, LATER));
         byte[] written = map.get(1L);
         durable.set(true);
-        assertTrue(elections.keep(1, 1, 3));
-        assertTrue(elections.keep(1, LATER));
+        assertTrue(elections.persist(1, 1, 3));
+        assertTrue(elections.persist(1, LATER));
         assertSame(written, map.get(1L));
     }
 
     @Test
     void writesTheReleasedRecordFormat() {
-        elections.keep(1, LATER);
+        elections.persist(1, LATER);
         String sequenceAndAbstains = "0000000000000001" + "01";
         String configuration = "0000000000000007" + "00000003" + "%016x".formatted(LATER.first()) + "00000003";
         String members = "00000003" + "0000000000000003" + "0000000000000005" + "0000000000000009";
@@ -93,29 +93,29 @@ class StoredElectionsTest {
 
     @Test
     void aTruncatedRecordIsLostPermanently() {
-        elections.kept(1, FOUNDING);
-        elections.keep(1, 7, 3);
+        elections.load(1, FOUNDING);
+        elections.persist(1, 7, 3);
         byte[] intact = map.getOrDefault(1L, new byte[0]);
         for (int length = 0; length < intact.length; length++) {
             map.put(1L, Arrays.copyOf(intact, length));
-            assertEquals(HardState.lost(LATER), elections.kept(1, LATER), "of " + length + " bytes");
+            assertEquals(HardState.lost(LATER), elections.load(1, LATER), "of " + length + " bytes");
         }
-        elections.keep(1, 9, HardState.NOBODY);
-        elections.keep(1, LATER);
-        assertEquals(HardState.lost(FOUNDING), elections.kept(1, FOUNDING));
+        elections.persist(1, 9, HardState.NO_MEMBER);
+        elections.persist(1, LATER);
+        assertEquals(HardState.lost(FOUNDING), elections.load(1, FOUNDING));
     }
 
     @Test
     void oldGroupsAreReducedToAMarkerAndTheOldestEvicted() {
         for (long group = 1; group <= StoredElections.KNOWN_MAX + 10; group++) {
-            elections.kept(group, FOUNDING);
+            elections.load(group, FOUNDING);
         }
         long last = StoredElections.KNOWN_MAX + 10;
         assertEquals(StoredElections.KNOWN_MAX, map.size());
         assertFalse(map.containsKey(10L));
         assertFalse(
-                elections.kept(last - StoredElections.FULL_MAX + 1, FOUNDING).abstains());
-        assertTrue(elections.kept(last - StoredElections.FULL_MAX, FOUNDING).abstains());
+                elections.load(last - StoredElections.FULL_MAX + 1, FOUNDING).abstains());
+        assertTrue(elections.load(last - StoredElections.FULL_MAX, FOUNDING).abstains());
     }
 
     private DiskStore open() throws StoreException {

@@ -34,7 +34,7 @@ class BasicIT {
     @Test
     void alertsAndTheOverviewFindEverySeriesTheyQuery() throws Exception {
         try (Collector collector = new Collector(directory);
-                Observed swarm = new Observed(Topology.HIERARCHICAL)) {
+                ObservedSwarm swarm = new ObservedSwarm(Topology.HIERARCHICAL)) {
             Program run = collector.start();
             try (Prometheus prometheus = Prometheus.start(directory, collector.metricsPort())) {
                 for (int i = 0; i < 2; i++) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.telemetry.Dashboards.Panel;
-import io.murmur.sidecar.telemetry.OtlpReceiver.Told;
+import io.murmur.sidecar.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.ProcessSwarm.Member;
 import io.murmur.sidecar.testing.Program;
@@ -107,23 +107,23 @@ class ChainIT {
 
     @Test
     void oneWriteIsTracedThroughAllFiveAgents() {
-        List<Told> all = trace();
-        assertEquals(ids(swarm.members()), all.stream().map(Told::agent).collect(Collectors.toSet()));
-        Told create = all.stream()
+        List<ReceivedSpan> all = trace();
+        assertEquals(ids(swarm.members()), all.stream().map(ReceivedSpan::agent).collect(Collectors.toSet()));
+        ReceivedSpan create = all.stream()
                 .filter(received -> received.span().getKind() == SpanKind.SPAN_KIND_PRODUCER)
                 .findFirst()
                 .orElseThrow();
-        List<Told> applied = all.stream()
+        List<ReceivedSpan> applied = all.stream()
                 .filter(received -> received.span().getKind() == SpanKind.SPAN_KIND_CONSUMER)
                 .toList();
         assertEquals(NAMES.size() - 1, applied.size());
-        for (Told process : applied) {
+        for (ReceivedSpan process : applied) {
             assertEquals(create.id(), process.parent());
             assertEquals(create.span().getSpanId(), process.span().getLinks(0).getSpanId());
         }
     }
 
-    private static List<Told> trace() {
+    private static List<ReceivedSpan> trace() {
         return receiver.spans().stream()
                 .filter(received -> received.trace().equals(TRACE))
                 .toList();
@@ -212,7 +212,7 @@ class ChainIT {
                 + Prometheus.encoded("murmur_gossip_propagation_delay_seconds_bucket");
         prometheus.program().await("an exemplar of an exported trace", () -> {
             writeAgain();
-            Set<String> received = receiver.spans().stream().map(Told::trace).collect(Collectors.toSet());
+            Set<String> received = receiver.spans().stream().map(ReceivedSpan::trace).collect(Collectors.toSet());
             return prometheus.get(queried).findValuesAsText("trace_id").stream().anyMatch(received::contains);
         });
     }

@@ -77,7 +77,7 @@ public final class Collector implements AutoCloseable {
         }
         Program run = Program.start("otelcol", directory, command, Map.of());
         runs.add(run);
-        run.awaitAnswer(URI.create("http://127.0.0.1:" + ports.get(2)));
+        run.awaitOk(URI.create("http://127.0.0.1:" + ports.get(2)));
         return run;
     }
 

@@ -68,7 +68,7 @@ class CollectorIT {
 
     /** Returns all series with their values. */
     private static List<String> shown() throws Exception {
-        return Observed.get(collector.metricsUrl(), "text/plain")
+        return ObservedSwarm.get(collector.metricsUrl(), "text/plain")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .toList();

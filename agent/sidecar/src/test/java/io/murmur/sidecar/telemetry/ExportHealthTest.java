@@ -54,7 +54,7 @@ class ExportHealthTest {
     }
 
     private List<Trouble> now() {
-        return troubles.now().stream().map(Report::trouble).toList();
+        return troubles.active().stream().map(Report::trouble).toList();
     }
 
     @Test

@@ -42,7 +42,7 @@ class NamesIT {
     void aSeriesHasTheSameNameWithAndWithoutACollector() throws Exception {
         List<Integer> ports = Ports.free(2);
         try (Collector collector = new Collector(directory);
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             Program run = collector.start();
             for (MetricSet set : SETS) {
                 TelemetryConfig both = new TelemetryConfig(
@@ -62,22 +62,22 @@ class NamesIT {
                 String agent = "murmur_agent_name=\"agent-" + i + "\"";
                 URI own = URI.create("http://127.0.0.1:" + ports.get(i) + "/metrics");
                 run.awaitNone("the names of " + set, () -> {
-                    Set<String> missing = names(Observed.series(own), agent);
-                    missing.removeAll(names(Observed.series(collector.metricsUrl()), agent));
+                    Set<String> missing = names(ObservedSwarm.series(own), agent);
+                    missing.removeAll(names(ObservedSwarm.series(collector.metricsUrl()), agent));
                     missing.removeAll(set == MetricSet.ALL ? ALIASES : Set.of());
                     return missing;
                 });
-                Set<String> more = names(Observed.series(collector.metricsUrl()), agent);
-                more.removeAll(names(Observed.series(own), agent));
+                Set<String> more = names(ObservedSwarm.series(collector.metricsUrl()), agent);
+                more.removeAll(names(ObservedSwarm.series(own), agent));
                 assertEquals(set == MetricSet.ALL ? COLLECTOR_ONLY : Set.of(), more);
             }
             run.await(
                     "spans of the swarm as a whole",
-                    () -> Observed.series(collector.metricsUrl()).stream()
+                    () -> ObservedSwarm.series(collector.metricsUrl()).stream()
                             .anyMatch(series -> series.startsWith("traces_span_metrics_calls_total{")
                                     && series.contains("murmur_swarm_name=\"murmur\"")
                                     && !series.contains("instance=")));
-            long count = Observed.series(collector.metricsUrl()).stream()
+            long count = ObservedSwarm.series(collector.metricsUrl()).stream()
                     .filter(series -> series.contains("\"agent-0\""))
                     .count();
             assertTrue(count <= BASIC_SERIES_MAX, count + " series");

@@ -45,7 +45,7 @@ public final class OtlpReceiver implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Lock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final List<Told> spans = new ArrayList<>();
+    private final List<ReceivedSpan> spans = new ArrayList<>();
     private final List<io.opentelemetry.proto.logs.v1.LogRecord> logs = new ArrayList<>();
     private final Map<String, Metric> metrics = new HashMap<>();
     private final Set<Finding> violations = new LinkedHashSet<>();
@@ -62,7 +62,7 @@ public final class OtlpReceiver implements AutoCloseable {
     }
 
     /** A span and the id of the agent that exported it. */
-    public record Told(String agent, Span span) {
+    public record ReceivedSpan(String agent, Span span) {
         public String trace() {
             return hex(span.getTraceId().toByteArray());
         }
@@ -140,7 +140,7 @@ public final class OtlpReceiver implements AutoCloseable {
         for (ResourceSpans all : request.getResourceSpansList()) {
             String agent = agent(all.getResource());
             all.getScopeSpansList()
-                    .forEach(scope -> scope.getSpansList().forEach(span -> spans.add(new Told(agent, span))));
+                    .forEach(scope -> scope.getSpansList().forEach(span -> spans.add(new ReceivedSpan(agent, span))));
         }
     }
 
@@ -184,7 +184,7 @@ public final class OtlpReceiver implements AutoCloseable {
     }
 
     /** Returns the spans received so far. */
-    public List<Told> spans() {
+    public List<ReceivedSpan> spans() {
         lock.lock();
         try {
             return List.copyOf(spans);

@@ -34,13 +34,13 @@ class OutageIT {
     @TempDir
     private Path directory = Path.of("");
 
-    private static void join(Observed swarm, Collector collector, String prometheus) throws Exception {
+    private static void join(ObservedSwarm swarm, Collector collector, String prometheus) throws Exception {
         TelemetryConfig telemetry = new TelemetryConfig(
                 collector.endpoint(), ConfigDuration.parse("500ms"), prometheus, "", 1, 1, 1_000, 8);
         swarm.join(telemetry.with(MetricSet.ALL));
     }
 
-    private static void write(Observed swarm) {
+    private static void write(ObservedSwarm swarm) {
         for (int i = 0; i < WRITES; i++) {
             byte[] key = ("key-" + i % 100).getBytes(StandardCharsets.UTF_8);
             Outcome outcome = swarm.agents()
@@ -56,13 +56,13 @@ class OutageIT {
     private static void awaitShown(Program run, URI shown, String series) throws Exception {
         Pattern pattern = Pattern.compile(series);
         run.await(
-                series, () -> pattern.matcher(Observed.get(shown, "text/plain")).find());
+                series, () -> pattern.matcher(ObservedSwarm.get(shown, "text/plain")).find());
     }
 
     /** Writes until a trace arrives, because new spans are dropped while the queue is still full. */
-    private static void awaitTrace(Program run, Observed swarm, OtlpReceiver receiver) throws Exception {
+    private static void awaitTrace(Program run, ObservedSwarm swarm, OtlpReceiver receiver) throws Exception {
         run.await("a trace after all", () -> {
-            assertEquals(200, Observed.put(swarm.agents().getFirst(), "followed", TRACEPARENT));
+            assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "followed", TRACEPARENT));
             return receiver.spans().stream()
                     .anyMatch(received -> received.trace().equals(TRACE));
         });
@@ -72,7 +72,7 @@ class OutageIT {
     void aLateOrRestartedCollectorReceivesTheCumulativeCounts() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Collector collector = new Collector(directory);
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             join(swarm, collector, "");
             write(swarm);
             Program late = collector.start(Collector.forwardTo(receiver.endpoint()));
@@ -92,7 +92,7 @@ class OutageIT {
     void spansRejectedByTheMemoryLimiterAreCounted() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Collector collector = new Collector(directory);
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             Program starved = collector.start(SHORT_OF_MEMORY);
             starved.await("it is short of memory", () -> starved.log().contains("Refusing data"));
             String address = "127.0.0.1:" + Ports.free(1).getFirst();
@@ -100,7 +100,7 @@ class OutageIT {
             write(swarm);
             String rejected = "otel_sdk_exporter_span_exported_total\\{.*error_type=\"503\".*} [1-9]";
             awaitShown(starved, URI.create("http://" + address + "/metrics"), rejected);
-            starved.end();
+            starved.stop();
 
             Program healthy = collector.start(Collector.forwardTo(receiver.endpoint()));
             awaitShown(healthy, collector.metricsUrl(), rejected);

@@ -24,14 +24,14 @@ class OwnEndpointIT {
         int port = Ports.free(1).getFirst();
         URI metrics = URI.create("http://127.0.0.1:" + port + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             // a trailing slash is common
             TelemetryConfig both = new TelemetryConfig(
                     receiver.endpoint() + "/", ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 1, 1, 1_000, 8);
             Sidecar agent = swarm.join(both);
-            Observed.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
+            ObservedSwarm.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
             receiver.await("a span", () -> !receiver.spans().isEmpty());
-            String scraped = Observed.get(metrics, "text/plain");
+            String scraped = ObservedSwarm.get(metrics, "text/plain");
             assertEquals("0.0", store(scraped), scraped);
             String reference = Files.readString(REFERENCE);
             List<String> unknown = NAME.matcher(scraped)
@@ -41,8 +41,8 @@ class OwnEndpointIT {
                     .toList();
             assertEquals(List.of(), unknown, "metrics missing from the reference");
 
-            agent.node().troubles().begin(Trouble.STORE, "the disk is full");
-            scraped = Observed.get(metrics, "text/plain");
+            agent.node().troubles().raise(Trouble.STORE, "the disk is full");
+            scraped = ObservedSwarm.get(metrics, "text/plain");
             assertEquals("1.0", store(scraped), scraped);
         }
     }

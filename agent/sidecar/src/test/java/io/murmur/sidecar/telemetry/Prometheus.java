@@ -66,7 +66,7 @@ public final class Prometheus implements AutoCloseable {
         command.addAll(List.of(more));
         Program program = Program.start("prometheus", directory, command, Map.of());
         Prometheus prometheus = new Prometheus(program, "http://" + listenAddress);
-        program.awaitAnswer(URI.create(prometheus.address + "/-/ready"));
+        program.awaitOk(URI.create(prometheus.address + "/-/ready"));
         return prometheus;
     }
 
@@ -122,7 +122,7 @@ public final class Prometheus implements AutoCloseable {
 
     /** Returns the {@code data} field of an API response. */
     public JsonNode get(String path) throws Exception {
-        JsonNode response = JSON.readTree(Observed.get(URI.create(address + path), "application/json"));
+        JsonNode response = JSON.readTree(ObservedSwarm.get(URI.create(address + path), "application/json"));
         if (!response.path("status").asText().equals("success")) {
             throw new AssertionError(path + ": " + response);
         }

@@ -83,7 +83,7 @@ class ReceiverIT {
             assertFalse(ada.log().contains("io.opentelemetry"), ada.log());
 
             long stopNanos = System.nanoTime();
-            ada.end();
+            ada.stop();
             Duration took = Duration.ofNanos(System.nanoTime() - stopNanos);
             assertTrue(took.compareTo(again ? SOON : SOON_IF_BUSY) < 0, "it took " + took);
         }
@@ -95,11 +95,11 @@ class ReceiverIT {
 
     private JsonNode health() throws Exception {
         return new ObjectMapper()
-                .readTree(Observed.get(URI.create("http://" + api + "/v1/health"), "application/json"));
+                .readTree(ObservedSwarm.get(URI.create("http://" + api + "/v1/health"), "application/json"));
     }
 
     private String trouble() throws Exception {
-        return Observed.get(URI.create("http://" + metrics + "/metrics"), "text/plain")
+        return ObservedSwarm.get(URI.create("http://" + metrics + "/metrics"), "text/plain")
                 .lines()
                 .filter(line -> line.startsWith("murmur_agent_troubles{") && line.contains("\"telemetry\""))
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))

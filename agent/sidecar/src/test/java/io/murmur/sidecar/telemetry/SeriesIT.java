@@ -95,19 +95,19 @@ class SeriesIT {
         String address = "127.0.0.1:" + Ports.free(1).getFirst();
         URI shown = URI.create("http://" + address + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed(topology)) {
+                ObservedSwarm swarm = new ObservedSwarm(topology)) {
             Sidecar agent = swarm.join(new TelemetryConfig(
                     receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", 1, 1, 1_000, 8));
-            swarm.join(Observed.exportingTo(receiver, 1));
+            swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             receiver.await("membership converges", swarm::complete);
-            Set<String> before = Observed.series(shown);
+            Set<String> before = ObservedSwarm.series(shown);
             for (String method : List.of("GET", "PUT", "GET", "DELETE", "GET")) {
-                Observed.send(
-                        Observed.request(agent, "/v1/entries/cup").method(method, BodyPublishers.ofString("tea")));
+                ObservedSwarm.send(
+                        ObservedSwarm.request(agent, "/v1/entries/cup").method(method, BodyPublishers.ofString("tea")));
             }
             receiver.await("what the SDK counts", () -> receiver.hasMetric("otel.sdk.processor.span.processed"));
 
-            Set<String> after = Observed.series(shown);
+            Set<String> after = ObservedSwarm.series(shown);
             int worstCase = after.size() + AgentSnapshot.DEAD_MAX;
             assertTrue(worstCase <= BASIC, worstCase + " series in the worst case: " + String.join("\n", after));
             Set<String> late = new TreeSet<>(after);

@@ -21,7 +21,7 @@ class StallIT {
     /** Produces more spans than the SDK's queue and one in-flight batch can hold. */
     private static final int WRITES = 4_000;
 
-    private static void write(Observed swarm, int count) {
+    private static void write(ObservedSwarm swarm, int count) {
         List<CompletableFuture<Outcome>> writes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             byte[] key = ("key-" + i).getBytes(StandardCharsets.UTF_8);
@@ -42,9 +42,9 @@ class StallIT {
      * Makes a traced write, and returns whether any such span has arrived. The first ones may still find the queue
      * full.
      */
-    private static boolean exportsTrace(OtlpReceiver receiver, Observed swarm) {
+    private static boolean exportsTrace(OtlpReceiver receiver, ObservedSwarm swarm) {
         try {
-            assertEquals(200, Observed.put(swarm.agents().getFirst(), "after", TRACEPARENT));
+            assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "after", TRACEPARENT));
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -54,9 +54,9 @@ class StallIT {
     @Test
     void aStalledReceiverLosesNoUpdateAndDroppedSpansAreCounted() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             for (int i = 0; i < 2; i++) {
-                swarm.join(Observed.exportingTo(receiver, 1));
+                swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             }
             receiver.await("membership converges", swarm::complete);
             receiver.setMode(Mode.STALL);
@@ -75,10 +75,10 @@ class StallIT {
     @Test
     void aRejectingReceiverLosesNoUpdateAndExportsResume() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             receiver.setMode(Mode.REJECT);
-            swarm.join(Observed.exportingTo(receiver, 1));
-            swarm.join(Observed.exportingTo(receiver, 1));
+            swarm.join(ObservedSwarm.exportingTo(receiver, 1));
+            swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             receiver.await("membership converges", swarm::complete);
             write(swarm, 500);
             receiver.await("every update is everywhere", () -> swarm.allHaveEntries(500));
@@ -90,9 +90,9 @@ class StallIT {
     @Test
     void withoutAReceiverAnAgentStartsWritesAndStops() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             receiver.stop();
-            swarm.join(Observed.exportingTo(receiver, 1));
+            swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             write(swarm, 500);
             receiver.await("every update is held", () -> swarm.allHaveEntries(500));
         }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.telemetry.OtlpReceiver.Told;
+import io.murmur.sidecar.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.metric.MetricSet;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -32,24 +32,24 @@ class TracingIT {
     @Test
     void oneWriteOfAnApplicationIsOneTraceThroughAllFiveAgents() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             for (int i = 0; i < 5; i++) {
-                swarm.join(Observed.exportingTo(receiver, 0));
+                swarm.join(ObservedSwarm.exportingTo(receiver, 0));
             }
             receiver.await("membership converges", swarm::complete);
-            assertEquals(200, Observed.put(swarm.agents().get(2), "followed", TRACEPARENT));
+            assertEquals(200, ObservedSwarm.put(swarm.agents().get(2), "followed", TRACEPARENT));
             receiver.await("six spans", () -> trace(receiver).size() >= 6);
 
-            List<Told> all = trace(receiver);
+            List<ReceivedSpan> all = trace(receiver);
             assertEquals(6, all.size());
-            assertEquals(5, all.stream().map(Told::agent).distinct().count());
-            Told server = only(all, SpanKind.SPAN_KIND_SERVER);
-            Told create = only(all, SpanKind.SPAN_KIND_PRODUCER);
+            assertEquals(5, all.stream().map(ReceivedSpan::agent).distinct().count());
+            ReceivedSpan server = only(all, SpanKind.SPAN_KIND_SERVER);
+            ReceivedSpan create = only(all, SpanKind.SPAN_KIND_PRODUCER);
             assertEquals(APPLICATION, server.parent());
             assertEquals("PUT /v1/entries/{key}", server.span().getName());
             assertEquals(server.id(), create.parent());
             assertEquals(server.agent(), create.agent());
-            for (Told process : all) {
+            for (ReceivedSpan process : all) {
                 if (process.span().getKind() == SpanKind.SPAN_KIND_CONSUMER) {
                     assertEquals(create.id(), process.parent());
                     assertEquals(
@@ -63,13 +63,13 @@ class TracingIT {
     @Test
     void anUnsampledTraceIsNotFollowed() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
-            swarm.join(Observed.exportingTo(receiver, 0));
-            swarm.join(Observed.exportingTo(receiver, 0));
+                ObservedSwarm swarm = new ObservedSwarm()) {
+            swarm.join(ObservedSwarm.exportingTo(receiver, 0));
+            swarm.join(ObservedSwarm.exportingTo(receiver, 0));
             receiver.await("membership converges", swarm::complete);
             String unsampled = "00-" + TRACE + "-" + APPLICATION + "-00";
-            assertEquals(200, Observed.put(swarm.agents().getFirst(), "unsampled", unsampled));
-            assertEquals(200, Observed.put(swarm.agents().getFirst(), "sampled", TRACEPARENT));
+            assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "unsampled", unsampled));
+            assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "sampled", TRACEPARENT));
             receiver.await("the sampled one", () -> trace(receiver).size() >= 3);
             assertEquals(3, trace(receiver).size());
         }
@@ -78,12 +78,12 @@ class TracingIT {
     @Test
     void anOpenWatchExportsItsSpanAndARepeatedTraceparentIsIgnored() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
-            Sidecar agent = swarm.join(Observed.exportingTo(receiver, 0));
-            HttpRequest.Builder twice = Observed.request(agent, "/v1/members")
+                ObservedSwarm swarm = new ObservedSwarm()) {
+            Sidecar agent = swarm.join(ObservedSwarm.exportingTo(receiver, 0));
+            HttpRequest.Builder twice = ObservedSwarm.request(agent, "/v1/members")
                     .header("traceparent", TRACEPARENT)
                     .header("traceparent", TRACEPARENT);
-            HttpRequest.Builder watch = Observed.request(agent, "/v1/watch?prefix=a;b")
+            HttpRequest.Builder watch = ObservedSwarm.request(agent, "/v1/watch?prefix=a;b")
                     .header("traceparent", TRACEPARENT)
                     .header("tracestate", "one=1")
                     .header("tracestate", "two=2");
@@ -96,7 +96,7 @@ class TracingIT {
                     assertTrue(events.read() >= 0, "the watch is still open");
                 }
             }
-            Told received = only(trace(receiver), SpanKind.SPAN_KIND_SERVER);
+            ReceivedSpan received = only(trace(receiver), SpanKind.SPAN_KIND_SERVER);
             assertEquals("GET /v1/watch", received.span().getName());
             assertEquals("one=1,two=2", received.span().getTraceState());
         }
@@ -106,17 +106,17 @@ class TracingIT {
     void prometheusSeesExemplarsThatLeadToTheTrace() throws Exception {
         int port = Ports.free(1).getFirst();
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
-            swarm.join(Observed.exportingTo(receiver, 0));
+                ObservedSwarm swarm = new ObservedSwarm()) {
+            swarm.join(ObservedSwarm.exportingTo(receiver, 0));
             TelemetryConfig both = new TelemetryConfig(
                     receiver.endpoint(), ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 0, 1, 1_000, 8);
             swarm.join(both.with(MetricSet.ALL));
             receiver.await("membership converges", swarm::complete);
-            assertEquals(200, Observed.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
+            assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
             receiver.await("the entry is everywhere", () -> swarm.allHaveEntries(1));
             receiver.await("the spans", () -> trace(receiver).size() >= 3);
 
-            String scraped = Observed.get(
+            String scraped = ObservedSwarm.get(
                     URI.create("http://127.0.0.1:" + port + "/metrics"), "application/openmetrics-text; version=1.0.0");
             String exemplar = scraped.lines()
                     .filter(line -> line.startsWith("murmur_gossip_propagation_delay_seconds_bucket"))
@@ -124,7 +124,7 @@ class TracingIT {
                     .findFirst()
                     .orElse("none in\n" + scraped);
             assertTrue(exemplar.contains("# {"), exemplar);
-            Told process = only(trace(receiver), SpanKind.SPAN_KIND_CONSUMER);
+            ReceivedSpan process = only(trace(receiver), SpanKind.SPAN_KIND_CONSUMER);
             assertTrue(exemplar.contains("span_id=\"" + process.id() + "\""), exemplar);
             assertTrue(scraped.contains("jvm_memory_used_bytes"), "the JVM's");
             assertTrue(scraped.contains("target_info"), "the resource");
@@ -134,9 +134,9 @@ class TracingIT {
     @Test
     void theApiTheJvmAndTheSdkAreMeasuredToo() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
-            Sidecar agent = swarm.join(Observed.exportingTo(receiver, 1).with(MetricSet.ALL));
-            assertEquals(200, Observed.put(agent, "measured", TRACEPARENT));
+                ObservedSwarm swarm = new ObservedSwarm()) {
+            Sidecar agent = swarm.join(ObservedSwarm.exportingTo(receiver, 1).with(MetricSet.ALL));
+            assertEquals(200, ObservedSwarm.put(agent, "measured", TRACEPARENT));
             for (String metric : List.of(
                     "http.server.request.duration",
                     "jvm.thread.count",
@@ -153,7 +153,7 @@ class TracingIT {
     @Test
     void aDeclarativeConfigurationFileSetsTheExporters(@TempDir Path directory) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Observed swarm = new Observed()) {
+                ObservedSwarm swarm = new ObservedSwarm()) {
             Path file = directory.resolve("otel.yaml");
             Files.writeString(file, declaration(receiver.endpoint()));
             TelemetryConfig declared =
@@ -162,7 +162,7 @@ class TracingIT {
             swarm.join(declared);
             receiver.await("membership converges", swarm::complete);
             Sidecar writer = swarm.agents().getFirst();
-            assertEquals(200, Observed.put(writer, "declared", TRACEPARENT));
+            assertEquals(200, ObservedSwarm.put(writer, "declared", TRACEPARENT));
             receiver.await("the trace", () -> trace(receiver).size() >= 3);
             assertEquals(
                     Set.of("SPAN_KIND_SERVER", "SPAN_KIND_PRODUCER", "SPAN_KIND_CONSUMER"),
@@ -177,7 +177,7 @@ class TracingIT {
     }
 
     /** Returns whether this is the server span of an exchange whose client span arrived from another agent. */
-    private static boolean hasClientSpan(Told server, OtlpReceiver receiver) {
+    private static boolean hasClientSpan(ReceivedSpan server, OtlpReceiver receiver) {
         return server.span().getName().equals("exchange")
                 && receiver.spans().stream()
                         .anyMatch(client -> client.id().equals(server.parent())
@@ -206,14 +206,14 @@ class TracingIT {
                 """.formatted(endpoint);
     }
 
-    private static List<Told> trace(OtlpReceiver receiver) {
+    private static List<ReceivedSpan> trace(OtlpReceiver receiver) {
         return receiver.spans().stream()
                 .filter(received -> received.trace().equals(TRACE))
                 .toList();
     }
 
-    private static Told only(List<Told> all, SpanKind kind) {
-        List<Told> found = all.stream()
+    private static ReceivedSpan only(List<ReceivedSpan> all, SpanKind kind) {
+        List<ReceivedSpan> found = all.stream()
                 .filter(received -> received.span().getKind() == kind)
                 .toList();
         assertEquals(1, found.size(), kind.name());

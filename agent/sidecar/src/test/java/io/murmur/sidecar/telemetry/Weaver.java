@@ -71,7 +71,7 @@ final class Weaver implements AutoCloseable {
                 "--admin-port=" + ports.get(1),
                 "--inactivity-timeout=600");
         Weaver weaver = new Weaver(Program.start("weaver", directory, command, Map.of()), output, ports);
-        weaver.program.awaitAnswer(weaver.admin("/health"));
+        weaver.program.awaitOk(weaver.admin("/health"));
         return weaver;
     }
 
@@ -110,7 +110,7 @@ final class Weaver implements AutoCloseable {
                 .POST(BodyPublishers.noBody())
                 .build();
         HttpClient.newHttpClient().send(request, BodyHandlers.discarding());
-        int ended = program.awaitEnd();
+        int ended = program.awaitExit();
         try (Stream<String> samples = Files.lines(report())) {
             String violation = "\"level\":\"violation\"";
             assertEquals(

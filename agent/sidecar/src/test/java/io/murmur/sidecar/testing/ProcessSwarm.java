@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.telemetry.Observed;
+import io.murmur.sidecar.telemetry.ObservedSwarm;
 import io.murmur.sidecar.voting.VotingSwarm;
 import java.io.File;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class ProcessSwarm implements AutoCloseable {
 
         /** Returns the agent's health document. */
         JsonNode health() throws IOException, InterruptedException {
-            return new ObjectMapper().readTree(Observed.get(URI.create(api + "/v1/health"), "application/json"));
+            return new ObjectMapper().readTree(ObservedSwarm.get(URI.create(api + "/v1/health"), "application/json"));
         }
     }
 
@@ -110,9 +110,9 @@ public final class ProcessSwarm implements AutoCloseable {
         set(environment, "telemetry.spanShare", "1");
         Program program = Program.start(name, folder, command(), environment);
         URI version = URI.create("http://" + api + "/v1/version");
-        program.awaitAnswer(version);
+        program.awaitOk(version);
         String id = new ObjectMapper()
-                .readTree(Observed.get(version, "application/json"))
+                .readTree(ObservedSwarm.get(version, "application/json"))
                 .get("agent")
                 .asText();
         members.add(new Member(name, id, "http://" + api, program));
@@ -193,7 +193,7 @@ public final class ProcessSwarm implements AutoCloseable {
     /** Stops every running agent gracefully. */
     public void leave() throws InterruptedException {
         for (Member member : running()) {
-            member.program.end();
+            member.program.stop();
         }
     }
 

@@ -88,7 +88,7 @@ public final class Program implements AutoCloseable {
     }
 
     /** Blocks until a GET of the URI returns 200. */
-    public void awaitAnswer(URI uri) throws Exception {
+    public void awaitOk(URI uri) throws Exception {
         await(name + " responds", () -> status(uri) == 200);
     }
 
@@ -125,13 +125,13 @@ public final class Program implements AutoCloseable {
     }
 
     /** Sends SIGTERM, and waits for the process to exit. */
-    public void end() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroy();
-        awaitEnd();
+        awaitExit();
     }
 
     /** Waits for the process to exit, and returns its exit code. */
-    public int awaitEnd() throws InterruptedException {
+    public int awaitExit() throws InterruptedException {
         if (!process.waitFor(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)) {
             throw new AssertionError(name + " did not exit in time");
         }

@@ -89,7 +89,7 @@ final class AlertMatrix {
                             "wrong key",
                             FLAT,
                             AlertMatrix::joinWithWrongKey,
-                            deployment -> deployment.machine("fay").agent().end())
+                            deployment -> deployment.machine("fay").agent().stop())
                     .fires("MurmurSeedsSilent", SOON, "fay", "south", "orchard")
                     .fires("MurmurKeyDiffers", SOON, "ada", "north", "orchard"),
             Row.of(
@@ -130,7 +130,7 @@ final class AlertMatrix {
                     FLAT,
                     deployment -> {
                         deployment.join(new AgentSpec("fay", "south", "orchard"));
-                        deployment.machine("eve").agent().end();
+                        deployment.machine("eve").agent().stop();
                     },
                     Step.NONE));
 

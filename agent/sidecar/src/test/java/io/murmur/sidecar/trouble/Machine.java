@@ -76,7 +76,7 @@ final class Machine implements AutoCloseable {
     }
 
     void awaitAnswer() throws Exception {
-        agent().awaitAnswer(URI.create(api + "/v1/version"));
+        agent().awaitOk(URI.create(api + "/v1/version"));
     }
 
     private List<String> command() throws IOException {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.telemetry.Observed;
+import io.murmur.sidecar.telemetry.ObservedSwarm;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
@@ -76,7 +76,7 @@ class KilledVotersIT {
         }
         for (int voter = 0; voter < VOTERS; voter++) {
             URI health = URI.create("http://" + api(voter) + "/v1/health");
-            agents.get(voter).awaitAnswer(health);
+            agents.get(voter).awaitOk(health);
             agents.get(voter)
                     .await(
                             "every agent sees all members",
@@ -90,7 +90,7 @@ class KilledVotersIT {
     }
 
     private static JsonNode get(URI uri) throws IOException, InterruptedException {
-        return new ObjectMapper().readTree(Observed.get(uri, "application/json"));
+        return new ObjectMapper().readTree(ObservedSwarm.get(uri, "application/json"));
     }
 
     private void found() {
@@ -109,12 +109,12 @@ class KilledVotersIT {
 
     /** Submits a voter's answer. This may fail, because the voter is killed or has not received the question. */
     private void vote(int voter, String id) {
-        var _ = Ran.of("vote", id, asked.getOrDefault(id, ""), "--api=" + api(voter));
+        var _ = CommandResult.of("vote", id, asked.getOrDefault(id, ""), "--api=" + api(voter));
     }
 
     /** Records the result that an agent reports, if any. */
     private void recordResult(int voter, String id) throws IOException {
-        Ran response = Ran.of("decisions", id, "--json", "--wait=5s", "--api=" + api(voter));
+        CommandResult response = CommandResult.of("decisions", id, "--json", "--wait=5s", "--api=" + api(voter));
         if (response.code() == 0) {
             String choice =
                     new ObjectMapper().readTree(response.out()).path("choice").asText();
@@ -171,7 +171,7 @@ class KilledVotersIT {
                 for (int other = 0; other < VOTERS; other++) {
                     vote(other, id);
                 }
-                return Ran.of("decisions", id, "--api=" + api(each)).code() == 0;
+                return CommandResult.of("decisions", id, "--api=" + api(each)).code() == 0;
             });
             recordResult(voter, id);
         }

@@ -16,7 +16,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.VoteSignatures;
 import java.nio.charset.StandardCharsets;
@@ -105,7 +105,7 @@ class VotingIT {
 
     private static void tick(QuorumTrouble quorum, Node node, int seconds, long nowMillis) {
         for (int second = 0; second < seconds; second++) {
-            quorum.look(node.view(), node.decisions().view(), nowMillis);
+            quorum.tick(node.view(), node.decisions().view(), nowMillis);
         }
     }
 
@@ -149,7 +149,7 @@ class VotingIT {
             }
             swarm.start();
             assertEquals(before, swarm.result(decided));
-            Ran failed = swarm.command(0, "vote", open, "reject");
+            CommandResult failed = swarm.command(0, "vote", open, "reject");
             assertEquals(1, failed.code());
             assertTrue(failed.err().startsWith("murmur: The agent has already voted: "), failed.err());
             vote(swarm, QUORUM - 1, QUORUM, open);
@@ -192,7 +192,7 @@ class VotingIT {
         node.view().state().forEach(Scope.SWARM, entry -> {
             if (OwnedKey.isOwned(entry.keyBytes())) {
                 String name = new String(OwnedKey.name(entry.keyBytes()), StandardCharsets.UTF_8);
-                boolean _ = passports.learnt(name, entry);
+                boolean _ = passports.onEntry(name, entry);
             }
         });
         return passports;
@@ -298,7 +298,7 @@ class VotingIT {
             assertEquals(0, verify(swarm, after, first).code(), "the authority named its voters later");
             for (Path voters : List.of(next, current)) {
                 assertEquals(0, verify(swarm, after, voters).code());
-                Ran failed = verify(swarm, before, voters);
+                CommandResult failed = verify(swarm, before, voters);
                 assertEquals(1, failed.code());
                 assertTrue(failed.out().startsWith("REFUSED: former voters signed it"), failed.out());
             }
@@ -336,12 +336,12 @@ class VotingIT {
         return file;
     }
 
-    private static Ran verify(VotingSwarm swarm, Path certificate, Path voters) {
-        return Ran.of("verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
+    private static CommandResult verify(VotingSwarm swarm, Path certificate, Path voters) {
+        return CommandResult.of("verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
     }
 
     private static void assertRejected(VotingSwarm swarm, int agent, String why, String... words) {
-        Ran failed = swarm.command(agent, words);
+        CommandResult failed = swarm.command(agent, words);
         assertEquals(1, failed.code(), failed::toString);
         assertTrue(failed.err().startsWith("murmur: " + why), failed.err());
         assertEquals(1, failed.err().lines().count(), failed.err());

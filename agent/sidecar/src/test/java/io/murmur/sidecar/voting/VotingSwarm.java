@@ -7,7 +7,7 @@ import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
@@ -92,7 +92,7 @@ public final class VotingSwarm implements AutoCloseable {
     void found(int voters) throws Exception {
         start();
         succeedAt(0, "found", founding(voters, folder).toString());
-        await(() -> nodes().stream().allMatch(node -> node.decisions().view().founding() != null));
+        await(() -> nodes().stream().allMatch(node -> node.decisions().view().currentEpoch() != null));
     }
 
     /** Proposes a question at an agent, and waits until all have it. */
@@ -139,7 +139,7 @@ public final class VotingSwarm implements AutoCloseable {
     /** Wakes {@link #await}. */
     private final class ViewListener implements Observer {
         @Override
-        public void shown() {
+        public void viewPublished() {
             synchronized (changed) {
                 changed.notifyAll();
             }
@@ -176,13 +176,13 @@ public final class VotingSwarm implements AutoCloseable {
     }
 
     /** Runs a command against an agent. */
-    Ran command(int agent, String... words) {
+    CommandResult command(int agent, String... words) {
         Sidecar sidecar = agents[agent];
         assertNotNull(sidecar);
         assertNotNull(sidecar.api());
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--api=127.0.0.1:" + sidecar.api().bound().getPort());
-        return Ran.of(all.toArray(String[]::new));
+        return CommandResult.of(all.toArray(String[]::new));
     }
 
     /** Posts a body to an agent's API, and returns the status of the response. */
@@ -201,12 +201,12 @@ public final class VotingSwarm implements AutoCloseable {
 
     /** Runs a command that needs no agent, asserts that it succeeds, and returns its output. */
     public static String succeed(String... words) {
-        return Ran.of(words).done();
+        return CommandResult.of(words).assertSuccess();
     }
 
     /** Runs a command against an agent, asserts that it succeeds, and returns its output. */
     String succeedAt(int agent, String... words) {
-        return command(agent, words).done();
+        return command(agent, words).assertSuccess();
     }
 
     @Override

@@ -22,10 +22,10 @@ class FeedTest {
         change(1);
         assertEquals(0, notifications.get());
         assertEquals(0, feed.from(0, 10).changes().size());
-        feed.shown();
+        feed.viewPublished();
         assertEquals(1, notifications.get());
         assertEquals(1, feed.from(0, 10).changes().size());
-        feed.shown();
+        feed.viewPublished();
         assertEquals(1, notifications.get(), "nothing changed since");
     }
 
@@ -33,7 +33,7 @@ class FeedTest {
     void aWatchThatStartsBeforeAChangeIsPublishedReceivesIt() {
         change(1);
         long start = feed.position();
-        feed.shown();
+        feed.viewPublished();
         assertEquals(1, feed.from(start, 10).changes().size());
     }
 
@@ -41,7 +41,7 @@ class FeedTest {
     void reportsAnOverflowOnlyOnceTheChangesArePublished() {
         change(6);
         assertFalse(feed.from(0, 10).lost());
-        feed.shown();
+        feed.viewPublished();
         assertTrue(feed.from(0, 10).lost());
         assertFalse(feed.from(feed.position(), 10).lost());
     }
@@ -53,7 +53,7 @@ class FeedTest {
             narrow.event(new Event.EntryWritten(
                     Entry.put(new Origin(i, 1, Scope.SWARM), new byte[] {1}, new byte[1_000], new Hasher())));
         }
-        narrow.shown();
+        narrow.viewPublished();
         int retained = narrow.from(0, 100).changes().size();
         assertTrue(retained >= 9 && retained <= 11, retained + " changes");
         assertTrue(narrow.from(0, 100).lost());

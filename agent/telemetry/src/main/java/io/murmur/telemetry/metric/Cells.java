@@ -1,7 +1,7 @@
 package io.murmur.telemetry.metric;
 
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.wire.Malformed;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.Signal;
@@ -26,7 +26,7 @@ public final class Cells {
     static final int ANSWERS = allocate(MurmurMetrics.GOSSIP_ANSWERS, Series.AGREEMENTS);
     static final int REPAIRS = allocate(MurmurMetrics.GOSSIP_REPAIRS, Series.PLAIN);
     static final int WRITES =
-            allocate(MurmurMetrics.STATE_WRITES, Series.concat(Series.PLAIN, Series.errors(Refusal.values())));
+            allocate(MurmurMetrics.STATE_WRITES, Series.concat(Series.PLAIN, Series.errors(WriteRejection.values())));
     static final int WRITES_REFUSED = WRITES + 1;
     static final int MERGES = allocate(MurmurMetrics.STATE_MERGES, Series.MERGES);
     static final int MERGES_IGNORED = MERGES + 1;

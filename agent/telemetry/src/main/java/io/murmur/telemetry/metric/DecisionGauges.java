@@ -45,7 +45,7 @@ public final class DecisionGauges implements AutoCloseable {
     private void observe() {
         Supplier<DecisionView> known = decisions;
         DecisionView now = known == null ? DecisionView.NONE : known.get();
-        SignedEpoch founding = now.founding();
+        SignedEpoch founding = now.currentEpoch();
         if (founding != null) {
             VoterSet all = founding.epoch().voterSet();
             questions(now, all);

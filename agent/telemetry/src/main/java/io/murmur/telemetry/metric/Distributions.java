@@ -27,30 +27,30 @@ public final class Distributions {
     @SuppressWarnings("EnumOrdinal") // series are in enum order
     public void record(Event event, Context context) {
         switch (event) {
-            case Event.ExchangeEnded e ->
+            case Event.ExchangeCompleted e ->
                 histograms.record(Measure.EXCHANGES, e.agreement().ordinal(), e.durationNanos() * NANOS, context);
             case Event.EntryApplied e -> applied(e, context);
-            case Event.ProbeEnded e ->
+            case Event.ProbeCompleted e ->
                 histograms.record(Measure.PROBES, e.outcome().ordinal(), e.durationNanos() * NANOS, context);
-            case Event.RoundBegan _,
-                    Event.DigestAnswered _,
+            case Event.RoundStarted _,
+                    Event.DigestHandled _,
                     Event.EntryIgnored _,
-                    Event.RepairBegan _,
-                    Event.ExchangesUnanswered _,
+                    Event.RepairStarted _,
+                    Event.ExchangesTimedOut _,
                     Event.MemberChanged _,
                     Event.Throttled _,
                     Event.EntryWritten _,
-                    Event.EntryEnded _,
-                    Event.EntryReturned _,
-                    Event.WriteRefused _,
-                    Event.DatagramRefused _,
+                    Event.EntryExpired _,
+                    Event.EntryRevived _,
+                    Event.WriteRejected _,
+                    Event.DatagramRejected _,
                     Event.TombstonesCollected _,
                     Event.ContentFetched _,
                     Event.ContentMissing _,
                     Event.MemberForgotten _,
                     Event.Refuted _,
-                    Event.TwinNoticed _,
-                    Event.TwinGone _,
+                    Event.DuplicateDetected _,
+                    Event.DuplicateGone _,
                     Event.AwarenessChanged _,
                     Event.ClockChanged _,
                     Event.LifecycleChanged _ -> {}

@@ -21,7 +21,7 @@ public final class OutcomeCounts<E extends Enum<E>> {
     }
 
     /** Returns all counts, including zeros, so that a rate sees the first increment. */
-    public Map<E, Long> now() {
+    public Map<E, Long> snapshot() {
         return counts.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, count -> count.getValue().sum()));

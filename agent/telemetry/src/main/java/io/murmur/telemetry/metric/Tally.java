@@ -28,27 +28,27 @@ public final class Tally {
     @SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted
     public void count(Event event) {
         switch (event) {
-            case Event.ExchangeEnded e -> add(Cells.EXCHANGES + e.agreement().ordinal(), 1);
-            case Event.DigestAnswered e -> add(Cells.ANSWERS + e.agreement().ordinal(), 1);
+            case Event.ExchangeCompleted e -> add(Cells.EXCHANGES + e.agreement().ordinal(), 1);
+            case Event.DigestHandled e -> add(Cells.ANSWERS + e.agreement().ordinal(), 1);
             case Event.EntryApplied _ -> add(Cells.MERGES, 1);
             case Event.EntryIgnored e -> add(Cells.MERGES_IGNORED + e.reason().ordinal(), 1);
-            case Event.RoundBegan e -> round(e);
-            case Event.RepairBegan _ -> add(Cells.REPAIRS, 1);
-            case Event.ExchangesUnanswered e -> add(Cells.EXCHANGES_UNANSWERED, e.count());
-            case Event.ProbeEnded e -> add(Cells.PROBES + e.outcome().ordinal(), 1);
+            case Event.RoundStarted e -> round(e);
+            case Event.RepairStarted _ -> add(Cells.REPAIRS, 1);
+            case Event.ExchangesTimedOut e -> add(Cells.EXCHANGES_UNANSWERED, e.count());
+            case Event.ProbeCompleted e -> add(Cells.PROBES + e.outcome().ordinal(), 1);
             case Event.MemberChanged e ->
                 add(Cells.MEMBER_CHANGES + e.member().status().ordinal(), 1);
             case Event.Throttled _ -> add(Cells.THROTTLES, 1);
             case Event.EntryWritten _ -> add(Cells.WRITES, 1);
-            case Event.WriteRefused e -> add(Cells.WRITES_REFUSED + e.reason().ordinal(), 1);
-            case Event.DatagramRefused e -> add(Cells.WIRE_REFUSALS + e.reason().ordinal(), 1);
+            case Event.WriteRejected e -> add(Cells.WRITES_REFUSED + e.reason().ordinal(), 1);
+            case Event.DatagramRejected e -> add(Cells.WIRE_REFUSALS + e.reason().ordinal(), 1);
             case Event.TombstonesCollected e -> collected(e);
             case Event.ContentFetched e -> fetched(e);
             case Event.ContentMissing _ -> add(Cells.FETCHES_MISSING, 1);
             case Event.MemberForgotten _ -> add(Cells.REMOVALS, 1);
             case Event.Refuted _ -> add(Cells.REFUTATIONS, 1);
-            case Event.TwinNoticed _ -> add(Cells.TWINS, 1);
-            case Event.EntryEnded _, Event.EntryReturned _, Event.TwinGone _ -> {}
+            case Event.DuplicateDetected _ -> add(Cells.TWINS, 1);
+            case Event.EntryExpired _, Event.EntryRevived _, Event.DuplicateGone _ -> {}
             case Event.AwarenessChanged _ -> add(Cells.AWARENESS_CHANGES, 1);
             case Event.ClockChanged e -> add(Cells.CLOCK_CHANGES + e.change().ordinal(), 1);
             case Event.LifecycleChanged e ->
@@ -113,10 +113,10 @@ public final class Tally {
         return (long) CELL.getOpaque(cells, PADDING + cell);
     }
 
-    private void round(Event.RoundBegan round) {
+    private void round(Event.RoundStarted round) {
         add(Cells.ROUNDS, 1);
         add(Cells.CONTACTS, round.contacts());
-        add(Cells.NEWS, round.news());
+        add(Cells.NEWS, round.rumours());
     }
 
     private void collected(Event.TombstonesCollected collection) {

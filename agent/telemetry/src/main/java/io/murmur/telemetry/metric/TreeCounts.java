@@ -1,7 +1,7 @@
 package io.murmur.telemetry.metric;
 
 import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionRefusal;
+import io.murmur.hierarchical.election.ElectionRejection;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
@@ -15,7 +15,7 @@ import io.murmur.telemetry.vocabulary.TreeVocabulary;
 @SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted
 final class TreeCounts {
     private static final int ELECTION_REJECTIONS = Cells.REFUSALS;
-    private static final int TREE_REJECTIONS = ELECTION_REJECTIONS + ElectionRefusal.values().length;
+    private static final int TREE_REJECTIONS = ELECTION_REJECTIONS + ElectionRejection.values().length;
     private static final int MULTICAST_REJECTIONS = TREE_REJECTIONS + TreeEvent.Reason.values().length;
 
     private TreeCounts() {}
@@ -24,7 +24,7 @@ final class TreeCounts {
     static void count(Event.Extended event, Tally tally) {
         switch (event) {
             case TreeEvent.Elected(int _, long _, ElectionEvent elected) -> count(elected, tally);
-            case TreeEvent.Refused refused ->
+            case TreeEvent.Rejected refused ->
                 tally.add(TREE_REJECTIONS + refused.reason().ordinal(), 1);
             case TreeEvent other -> count(other, tally);
             case SpreadEvent spread -> count(spread, tally);
@@ -40,7 +40,7 @@ final class TreeCounts {
         }
         if (event instanceof ElectionEvent.SteppedDown down) {
             tally.add(Cells.RESIGNATIONS + TreeVocabulary.of(down.reason()).ordinal(), 1);
-        } else if (event instanceof ElectionEvent.Refused refused) {
+        } else if (event instanceof ElectionEvent.Rejected refused) {
             tally.add(ELECTION_REJECTIONS + refused.reason().ordinal(), 1);
         }
     }
@@ -57,28 +57,28 @@ final class TreeCounts {
 
     private static void count(DecisionEvent event, Tally tally) {
         switch (event) {
-            case DecisionEvent.EpochBegan _ -> tally.epochStarted();
+            case DecisionEvent.EpochStarted _ -> tally.epochStarted();
             case DecisionEvent.Asked _, DecisionEvent.Agreed _ -> {} // covered by a gauge and a histogram
             case DecisionEvent.Voted _ -> tally.add(Cells.VOTES, 1);
             case DecisionEvent.Decided decided ->
                 tally.add(Cells.RESULTS + decided.result().outcome().ordinal(), 1);
             case DecisionEvent.RoundFailed _ -> tally.add(Cells.FAILED_ROUNDS, 1);
-            case DecisionEvent.Contradicted _ -> tally.add(Cells.CONTRADICTIONS, 1);
-            case DecisionEvent.Refused refused ->
+            case DecisionEvent.Equivocated _ -> tally.add(Cells.CONTRADICTIONS, 1);
+            case DecisionEvent.Rejected refused ->
                 tally.add(Cells.DECISION_REFUSALS + refused.reason().ordinal(), 1);
         }
     }
 
     private static void count(SpreadEvent event, Tally tally) {
         switch (event) {
-            case SpreadEvent.Carried carried -> {
+            case SpreadEvent.JobReceived carried -> {
                 tally.add(Cells.JOBS, 1);
                 tally.add(Cells.JOB_ENTRIES, carried.entries());
             }
             case SpreadEvent.Abandoned abandoned -> tally.add(Cells.ABANDONMENTS, abandoned.entries());
             case SpreadEvent.Announced announced ->
                 tally.add(Cells.ANNOUNCEMENTS, (long) announced.contacts() * announced.entries());
-            case SpreadEvent.Refused _ -> tally.add(MULTICAST_REJECTIONS, 1);
+            case SpreadEvent.Rejected _ -> tally.add(MULTICAST_REJECTIONS, 1);
         }
     }
 }

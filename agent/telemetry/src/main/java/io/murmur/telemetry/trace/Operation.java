@@ -28,22 +28,22 @@ final class Operation {
     /** Returns the lower half of the trace id, which determines the sampling decision. */
     static long trace(long seed, long agent, long nowNanos, Event event) {
         return switch (event) {
-            case Event.ExchangeEnded e -> exchange(seed, agent, e.exchange());
-            case Event.DigestAnswered e -> exchange(seed, e.peer(), e.exchange());
+            case Event.ExchangeCompleted e -> exchange(seed, agent, e.exchange());
+            case Event.DigestHandled e -> exchange(seed, e.peer(), e.exchange());
             case Event.EntryApplied e -> entry(seed, e.entry());
             case Event.EntryIgnored e -> entry(seed, e.entry());
             case Event.EntryWritten e -> entry(seed, e.entry());
-            case Event.EntryEnded e -> entry(seed, e.entry());
-            case Event.EntryReturned e -> entry(seed, e.entry());
-            case Event.RoundBegan _ -> other(seed, agent, nowNanos, 1);
-            case Event.RepairBegan e -> other(seed, agent, nowNanos, mix(e.peer()) + 2);
-            case Event.ExchangesUnanswered _ -> other(seed, agent, nowNanos, 3);
-            case Event.ProbeEnded e -> other(seed, agent, nowNanos, mix(e.target()) + 4);
+            case Event.EntryExpired e -> entry(seed, e.entry());
+            case Event.EntryRevived e -> entry(seed, e.entry());
+            case Event.RoundStarted _ -> other(seed, agent, nowNanos, 1);
+            case Event.RepairStarted e -> other(seed, agent, nowNanos, mix(e.peer()) + 2);
+            case Event.ExchangesTimedOut _ -> other(seed, agent, nowNanos, 3);
+            case Event.ProbeCompleted e -> other(seed, agent, nowNanos, mix(e.target()) + 4);
             case Event.MemberChanged e ->
                 other(seed, agent, nowNanos, mix(e.member().id()) + 5);
             case Event.Throttled _ -> other(seed, agent, nowNanos, 6);
-            case Event.WriteRefused _ -> other(seed, agent, nowNanos, 7);
-            case Event.DatagramRefused e ->
+            case Event.WriteRejected _ -> other(seed, agent, nowNanos, 7);
+            case Event.DatagramRejected e ->
                 other(seed, agent, nowNanos, mix(e.from().port()) + 8);
             case Event.TombstonesCollected _ -> other(seed, agent, nowNanos, 9);
             case Event.ContentFetched e ->
@@ -55,7 +55,7 @@ final class Operation {
             case Event.AwarenessChanged _ -> other(seed, agent, nowNanos, 14);
             case Event.LifecycleChanged _ -> other(seed, agent, nowNanos, 15);
             case Event.ClockChanged e -> other(seed, agent, nowNanos, mix(e.nanos()) + 17);
-            case Event.TwinNoticed _, Event.TwinGone _ -> other(seed, agent, nowNanos, 18);
+            case Event.DuplicateDetected _, Event.DuplicateGone _ -> other(seed, agent, nowNanos, 18);
             case Event.Extended e -> other(seed, agent, nowNanos, mix(TreeChange.discriminator(e)) + 16);
         };
     }

@@ -57,7 +57,7 @@ public final class Spans {
         if (creation != null) {
             return follow(agent, nowNanos, event, creation, admission);
         }
-        SpanContext within = event instanceof Event.WriteRefused ? admission.endWrite() : null;
+        SpanContext within = event instanceof Event.WriteRejected ? admission.endWrite() : null;
         if (within == null && !policy.active()) {
             return Context.root();
         }
@@ -142,19 +142,19 @@ public final class Spans {
 
         Context of(Event event) {
             switch (event) {
-                case Event.ExchangeEnded e -> exchange(e);
-                case Event.DigestAnswered e -> respond(e);
+                case Event.ExchangeCompleted e -> exchange(e);
+                case Event.DigestHandled e -> respond(e);
                 case Event.EntryApplied e -> applied(e);
                 case Event.EntryIgnored e -> process(e.entry(), e.from(), Vocabulary.of(e.reason()));
-                case Event.RoundBegan e -> round(e);
-                case Event.RepairBegan e -> root(MurmurSpans.repairInternal(tracer, Vocabulary.id(e.peer())));
-                case Event.ExchangesUnanswered e -> unanswered(e);
-                case Event.ProbeEnded e -> probe(e);
+                case Event.RoundStarted e -> round(e);
+                case Event.RepairStarted e -> root(MurmurSpans.repairInternal(tracer, Vocabulary.id(e.peer())));
+                case Event.ExchangesTimedOut e -> unanswered(e);
+                case Event.ProbeCompleted e -> probe(e);
                 case Event.EntryWritten e ->
                     root(MurmurSpans.createProducer(tracer)).entry(e.entry());
-                case Event.WriteRefused e ->
+                case Event.WriteRejected e ->
                     root(MurmurSpans.createProducer(tracer)).fail(Vocabulary.error(e.reason()));
-                case Event.DatagramRefused e -> received(Vocabulary.error(e.reason()));
+                case Event.DatagramRejected e -> received(Vocabulary.error(e.reason()));
                 case Event.Throttled _ -> root(MurmurSpans.throttleInternal(tracer));
                 case Event.ContentFetched e -> fetch(e.content().hex(), ContentFetchOutcome.FETCHED);
                 case Event.ContentMissing e ->
@@ -162,8 +162,8 @@ public final class Spans {
                 case Event.MemberChanged _,
                         Event.MemberForgotten _,
                         Event.Refuted _,
-                        Event.TwinNoticed _,
-                        Event.TwinGone _,
+                        Event.DuplicateDetected _,
+                        Event.DuplicateGone _,
                         Event.AwarenessChanged _,
                         Event.ClockChanged _,
                         Event.TombstonesCollected _,
@@ -172,10 +172,10 @@ public final class Spans {
                     durationNanos = won.candidacyNanos();
                     root(MurmurSpans.electionInternal(tracer, won.term(), Vocabulary.id(group), level));
                 }
-                case TreeEvent.Elected(int _, long _, ElectionEvent.Refused e) ->
+                case TreeEvent.Elected(int _, long _, ElectionEvent.Rejected e) ->
                     rejected(MessageFamily.ELECTION, e.from(), Vocabulary.error(e.reason()));
-                case TreeEvent.Refused e -> rejected(MessageFamily.TREE, e.from(), Vocabulary.error(e.reason()));
-                case TreeEvent.Counted _, TreeEvent.Uncounted _ -> count((TreeEvent) event);
+                case TreeEvent.Rejected e -> rejected(MessageFamily.TREE, e.from(), Vocabulary.error(e.reason()));
+                case TreeEvent.Counted _, TreeEvent.CountTimedOut _ -> count((TreeEvent) event);
                 case TreeEvent _ -> change(event);
                 case SpreadEvent e -> multicast(e);
                 case DecisionEvent.Voted e ->
@@ -183,7 +183,7 @@ public final class Spans {
                             MurmurSpans.voteInternal(tracer, e.question().hex()),
                             e.question().prefix());
                 case DecisionEvent.Decided e -> decided(e.result());
-                case Event.EntryEnded _, Event.EntryReturned _, Event.Extended _ -> {
+                case Event.EntryExpired _, Event.EntryRevived _, Event.Extended _ -> {
                     return Context.root(); // expiry has no duration; other extensions are unknown
                 }
             }
@@ -192,11 +192,11 @@ public final class Spans {
 
         // --- gossip ------------------------------------------------------------------------------------------------
 
-        private void round(Event.RoundBegan round) {
-            root(MurmurSpans.gossipRoundInternal(tracer, round.contacts(), round.news()));
+        private void round(Event.RoundStarted round) {
+            root(MurmurSpans.gossipRoundInternal(tracer, round.contacts(), round.rumours()));
         }
 
-        private void exchange(Event.ExchangeEnded exchange) {
+        private void exchange(Event.ExchangeCompleted exchange) {
             durationNanos = exchange.durationNanos();
             root(MurmurSpans.exchangeClient(tracer, Vocabulary.outcome(exchange.agreement())))
                     .put(MurmurAttributes.PEER_ID, Vocabulary.id(exchange.peer()))
@@ -204,13 +204,13 @@ public final class Spans {
                     .put(MurmurAttributes.EXCHANGE_COUNT, 1L);
         }
 
-        private void unanswered(Event.ExchangesUnanswered exchanges) {
+        private void unanswered(Event.ExchangesTimedOut exchanges) {
             root(MurmurSpans.exchangeClient(tracer, ExchangeOutcome.UNANSWERED))
                     .put(MurmurAttributes.EXCHANGE_COUNT, (long) exchanges.count())
                     .fail(ExchangeOutcome.UNANSWERED.value());
         }
 
-        private void respond(Event.DigestAnswered digest) {
+        private void respond(Event.DigestHandled digest) {
             String peer = Vocabulary.id(digest.peer());
             child(
                     MurmurSpans.exchangeServer(tracer, Vocabulary.of(digest.agreement()), digest.exchange(), peer),
@@ -237,7 +237,7 @@ public final class Spans {
 
         // --- membership --------------------------------------------------------------------------------------------
 
-        private void probe(Event.ProbeEnded probe) {
+        private void probe(Event.ProbeCompleted probe) {
             durationNanos = probe.durationNanos();
             ProbeOutcome outcome = Vocabulary.of(probe.outcome());
             root(MurmurSpans.probeClient(tracer, Vocabulary.id(probe.target()), outcome));
@@ -274,7 +274,7 @@ public final class Spans {
 
         private void multicast(SpreadEvent event) {
             switch (event) {
-                case SpreadEvent.Carried e ->
+                case SpreadEvent.JobReceived e ->
                     multicast(MulticastStep.CARRIED, e.entries())
                             .put(MurmurAttributes.PEER_ID, Vocabulary.id(e.from()))
                             .put(MurmurAttributes.GROUP_LEVEL, (long) e.level());
@@ -285,7 +285,7 @@ public final class Spans {
                     multicast(MulticastStep.ABANDONED, e.entries())
                             .put(MurmurAttributes.PEER_ID, Vocabulary.id(e.to()))
                             .fail(MulticastStep.ABANDONED.value());
-                case SpreadEvent.Refused e ->
+                case SpreadEvent.Rejected e ->
                     rejected(MessageFamily.MULTICAST, e.from(), Vocabulary.error(TreeEvent.Reason.MALFORMED));
             }
         }

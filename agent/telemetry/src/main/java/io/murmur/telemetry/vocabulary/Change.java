@@ -37,20 +37,20 @@ public record Change(ChangeType type, @Nullable Emitter event, Attributes attrib
     /** Returns the change that a kernel event represents, or null if the event is an operation. */
     public static @Nullable Change of(Event event) {
         return switch (event) {
-            case Event.ExchangeEnded _,
-                    Event.DigestAnswered _,
+            case Event.ExchangeCompleted _,
+                    Event.DigestHandled _,
                     Event.EntryApplied _,
                     Event.EntryIgnored _,
-                    Event.RoundBegan _,
-                    Event.RepairBegan _,
-                    Event.ExchangesUnanswered _,
-                    Event.ProbeEnded _,
+                    Event.RoundStarted _,
+                    Event.RepairStarted _,
+                    Event.ExchangesTimedOut _,
+                    Event.ProbeCompleted _,
                     Event.Throttled _,
                     Event.EntryWritten _,
-                    Event.EntryEnded _,
-                    Event.EntryReturned _,
-                    Event.WriteRefused _,
-                    Event.DatagramRefused _,
+                    Event.EntryExpired _,
+                    Event.EntryRevived _,
+                    Event.WriteRejected _,
+                    Event.DatagramRejected _,
                     Event.ContentFetched _,
                     Event.ContentMissing _ -> null;
             case Event.MemberChanged e -> member(e);
@@ -61,8 +61,8 @@ public record Change(ChangeType type, @Nullable Emitter event, Attributes attrib
                         MurmurEvents::agentRefutation,
                         MurmurAttributes.AGENT_INCARNATION,
                         e.incarnation());
-            case Event.TwinNoticed _ -> twin(TwinState.NOTICED);
-            case Event.TwinGone _ -> twin(TwinState.GONE);
+            case Event.DuplicateDetected _ -> twin(TwinState.NOTICED);
+            case Event.DuplicateGone _ -> twin(TwinState.GONE);
             case Event.AwarenessChanged e ->
                 withValue(
                         ChangeType.AWARENESS,

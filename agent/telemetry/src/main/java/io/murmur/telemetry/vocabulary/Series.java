@@ -1,6 +1,6 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.hierarchical.election.ElectionRefusal;
+import io.murmur.hierarchical.election.ElectionRejection;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
@@ -46,12 +46,12 @@ public final class Series {
                     agreement -> Vocabulary.outcome(agreement).value()),
             List.of(Attributes.of(MurmurAttributes.EXCHANGE_OUTCOME, ExchangeOutcome.UNANSWERED.value())));
 
-    /** Applied, then by {@link Event.Ignorance}. */
+    /** Applied, then by {@link Event.IgnoreReason}. */
     public static final List<Attributes> MERGES = concat(
             List.of(Attributes.of(MurmurAttributes.STATE_MERGE_OUTCOME, StateMergeOutcome.APPLIED.value())),
             each(
                     MurmurAttributes.STATE_MERGE_OUTCOME,
-                    Event.Ignorance.values(),
+                    Event.IgnoreReason.values(),
                     reason -> Vocabulary.of(reason).value()));
 
     /** By {@link Event.ProbeOutcome}. */
@@ -117,10 +117,10 @@ public final class Series {
     public static final List<Attributes> COUNTS =
             each(MurmurAttributes.COUNT_OUTCOME, CountOutcome.values(), CountOutcome::value);
 
-    /** Election rejections by {@link ElectionRefusal}, tree rejections by {@link TreeEvent.Reason}, then multicast. */
+    /** Election rejections by {@link ElectionRejection}, tree rejections by {@link TreeEvent.Reason}, then multicast. */
     public static final List<Attributes> REFUSALS = concat(
             concat(
-                    of(MessageFamily.ELECTION, errors(ElectionRefusal.values())),
+                    of(MessageFamily.ELECTION, errors(ElectionRejection.values())),
                     of(MessageFamily.TREE, errors(TreeEvent.Reason.values()))),
             of(MessageFamily.MULTICAST, errors(new Enum<?>[] {TreeEvent.Reason.MALFORMED})));
 

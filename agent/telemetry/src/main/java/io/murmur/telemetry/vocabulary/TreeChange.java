@@ -30,7 +30,7 @@ public final class TreeChange {
         return switch (event) {
             case TreeEvent.Elected(int level, long group, ElectionEvent elected) -> election(level, group, elected);
             case TreeEvent.Regrouped e -> regrouped(e);
-            case TreeEvent.Divided e -> divided(e);
+            case TreeEvent.Split e -> divided(e);
             case TreeEvent.Merged e -> merged(e);
             case TreeEvent.Vanished e -> of(ChangeType.LOSS, MurmurEvents::groupLoss, e.level(), e.group());
             case TreeEvent.Abandoned e ->
@@ -45,15 +45,15 @@ public final class TreeChange {
         return switch (event) {
             case ElectionEvent.BecameLeader e -> elected(level, group, e);
             case ElectionEvent.SteppedDown e -> resigned(level, group, e);
-            case ElectionEvent.Asked e -> step(ChangeType.CANDIDACY, level, group, e.term());
-            case ElectionEvent.Stood e -> step(ChangeType.CANDIDACY, level, group, e.term());
-            case ElectionEvent.LeaseBegan e -> step(ChangeType.LEASE, level, group, e.term());
-            case ElectionEvent.HandedOver e -> step(ChangeType.LEADERSHIP, level, group, e.term(), e.successor());
+            case ElectionEvent.BecamePreCandidate e -> step(ChangeType.CANDIDACY, level, group, e.term());
+            case ElectionEvent.BecameCandidate e -> step(ChangeType.CANDIDACY, level, group, e.term());
+            case ElectionEvent.LeaseAcquired e -> step(ChangeType.LEASE, level, group, e.term());
+            case ElectionEvent.LeadershipTransferred e -> step(ChangeType.LEADERSHIP, level, group, e.term(), e.successor());
             case ElectionEvent.Followed e -> step(ChangeType.FOLLOWING, level, group, e.term(), e.leader());
             case ElectionEvent.Voted e -> step(ChangeType.VOTE, level, group, e.term(), e.candidate());
             case ElectionEvent.Configured _, ElectionEvent.Removed _ ->
                 withoutLogEvent(ChangeType.CONFIGURATION, level, group);
-            case ElectionEvent.Refused _ -> null;
+            case ElectionEvent.Rejected _ -> null;
         };
     }
 
@@ -73,19 +73,19 @@ public final class TreeChange {
         return switch (event) {
             case TreeEvent.Elected(int _, long group, ElectionEvent elected) -> group + discriminator(elected);
             case TreeEvent.Regrouped e -> e.group() + 2;
-            case TreeEvent.Divided e -> e.group() + 3;
+            case TreeEvent.Split e -> e.group() + 3;
             case TreeEvent.Merged e -> e.group() + 4;
             case TreeEvent.Vanished e -> e.group() + 5;
             case TreeEvent.Abandoned e -> e.group() + 6;
             case TreeEvent.Listed e -> e.group() + 7;
             case TreeEvent.Counted e -> e.number() + 8;
-            case TreeEvent.Uncounted e -> e.number() + 9;
+            case TreeEvent.CountTimedOut e -> e.number() + 9;
             case TreeEvent.Referred _ -> 10;
-            case TreeEvent.Refused e -> e.from() + 11;
-            case SpreadEvent.Carried e -> e.from() + 12;
+            case TreeEvent.Rejected e -> e.from() + 11;
+            case SpreadEvent.JobReceived e -> e.from() + 12;
             case SpreadEvent.Announced _ -> 13;
             case SpreadEvent.Abandoned e -> e.to() + 14;
-            case SpreadEvent.Refused e -> e.from() + 15;
+            case SpreadEvent.Rejected e -> e.from() + 15;
             default -> 0;
         };
     }
@@ -94,15 +94,15 @@ public final class TreeChange {
         return switch (event) {
             case ElectionEvent.BecameLeader _ -> 0;
             case ElectionEvent.SteppedDown _ -> 1;
-            case ElectionEvent.Asked _ -> 16;
-            case ElectionEvent.Stood _ -> 17;
-            case ElectionEvent.LeaseBegan _ -> 18;
-            case ElectionEvent.HandedOver _ -> 19;
+            case ElectionEvent.BecamePreCandidate _ -> 16;
+            case ElectionEvent.BecameCandidate _ -> 17;
+            case ElectionEvent.LeaseAcquired _ -> 18;
+            case ElectionEvent.LeadershipTransferred _ -> 19;
             case ElectionEvent.Followed _ -> 20;
             case ElectionEvent.Voted e -> e.candidate() + 21;
             case ElectionEvent.Configured _ -> 22;
             case ElectionEvent.Removed _ -> 23;
-            case ElectionEvent.Refused e -> e.from() + 24;
+            case ElectionEvent.Rejected e -> e.from() + 24;
         };
     }
 
@@ -123,7 +123,7 @@ public final class TreeChange {
                         .build());
     }
 
-    private static Change divided(TreeEvent.Divided division) {
+    private static Change divided(TreeEvent.Split division) {
         String group = Vocabulary.id(division.group());
         long members = division.members();
         return new Change(

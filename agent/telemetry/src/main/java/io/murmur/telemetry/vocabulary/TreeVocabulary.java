@@ -34,17 +34,17 @@ public final class TreeVocabulary {
     /** Returns the election step, or null for a rejected message. */
     public static @Nullable ElectionStep of(ElectionEvent event) {
         return switch (event) {
-            case ElectionEvent.Asked _ -> ElectionStep.ASKED;
-            case ElectionEvent.Stood _ -> ElectionStep.STOOD;
+            case ElectionEvent.BecamePreCandidate _ -> ElectionStep.ASKED;
+            case ElectionEvent.BecameCandidate _ -> ElectionStep.STOOD;
             case ElectionEvent.BecameLeader _ -> ElectionStep.WON;
-            case ElectionEvent.LeaseBegan _ -> ElectionStep.LEASE_BEGAN;
+            case ElectionEvent.LeaseAcquired _ -> ElectionStep.LEASE_BEGAN;
             case ElectionEvent.SteppedDown _ -> ElectionStep.STEPPED_DOWN;
-            case ElectionEvent.HandedOver _ -> ElectionStep.HANDED_OVER;
+            case ElectionEvent.LeadershipTransferred _ -> ElectionStep.HANDED_OVER;
             case ElectionEvent.Followed _ -> ElectionStep.FOLLOWED;
             case ElectionEvent.Voted _ -> ElectionStep.VOTED;
             case ElectionEvent.Configured _ -> ElectionStep.CONFIGURED;
             case ElectionEvent.Removed _ -> ElectionStep.REMOVED;
-            case ElectionEvent.Refused _ -> null;
+            case ElectionEvent.Rejected _ -> null;
         };
     }
 
@@ -52,13 +52,13 @@ public final class TreeVocabulary {
     public static @Nullable HierarchyChange of(TreeEvent event) {
         return switch (event) {
             case TreeEvent.Regrouped _ -> HierarchyChange.REGROUPING;
-            case TreeEvent.Divided _ -> HierarchyChange.DIVISION;
+            case TreeEvent.Split _ -> HierarchyChange.DIVISION;
             case TreeEvent.Merged _ -> HierarchyChange.MERGER;
             case TreeEvent.Listed e -> e.isNew() ? HierarchyChange.LISTING : HierarchyChange.UPDATE;
             case TreeEvent.Vanished _ -> HierarchyChange.LOSS;
             case TreeEvent.Abandoned _ -> HierarchyChange.ABANDONMENT;
             case TreeEvent.Referred _ -> HierarchyChange.REFERRAL;
-            case TreeEvent.Elected _, TreeEvent.Counted _, TreeEvent.Uncounted _, TreeEvent.Refused _ -> null;
+            case TreeEvent.Elected _, TreeEvent.Counted _, TreeEvent.CountTimedOut _, TreeEvent.Rejected _ -> null;
         };
     }
 
@@ -66,16 +66,16 @@ public final class TreeVocabulary {
     public static @Nullable CountOutcome outcome(TreeEvent event) {
         return switch (event) {
             case TreeEvent.Counted e -> e.census().partial() ? CountOutcome.PARTIAL : CountOutcome.WHOLE;
-            case TreeEvent.Uncounted _ -> CountOutcome.UNANSWERED;
+            case TreeEvent.CountTimedOut _ -> CountOutcome.UNANSWERED;
             case TreeEvent.Elected _,
                     TreeEvent.Regrouped _,
-                    TreeEvent.Divided _,
+                    TreeEvent.Split _,
                     TreeEvent.Merged _,
                     TreeEvent.Listed _,
                     TreeEvent.Vanished _,
                     TreeEvent.Abandoned _,
                     TreeEvent.Referred _,
-                    TreeEvent.Refused _ -> null;
+                    TreeEvent.Rejected _ -> null;
         };
     }
 }

@@ -61,7 +61,7 @@ public final class Vocabulary {
         };
     }
 
-    public static StateMergeOutcome of(Event.Ignorance reason) {
+    public static StateMergeOutcome of(Event.IgnoreReason reason) {
         return switch (reason) {
             case DUPLICATE -> StateMergeOutcome.DUPLICATE;
             case STALE -> StateMergeOutcome.STALE;

@@ -33,8 +33,8 @@ class OperationProperties {
         Event.Agreement same = Event.Agreement.SAME;
 
         assertEquals(
-                Operation.trace(seed, initiator, 0, new Event.ExchangeEnded(exchange, peer, same, 1)),
-                Operation.trace(seed, peer, later, new Event.DigestAnswered(exchange, initiator, same)));
+                Operation.trace(seed, initiator, 0, new Event.ExchangeCompleted(exchange, peer, same, 1)),
+                Operation.trace(seed, peer, later, new Event.DigestHandled(exchange, initiator, same)));
     }
 
     @Property

@@ -414,7 +414,7 @@ public final class Agreement {
                 weight += voters.weight(voter);
             }
         }
-        return voters.decides(weight);
+        return voters.isQuorum(weight);
     }
 
     private Round currentRound() {

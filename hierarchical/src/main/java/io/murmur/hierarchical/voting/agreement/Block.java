@@ -77,7 +77,7 @@ public record Block(
     public static @Nullable Block read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         Block block = read(from);
-        return from.isWhole() ? block.hashed(hasher) : null;
+        return from.isComplete() ? block.hashed(hasher) : null;
     }
 
     private static Block read(RecordReader from) {

@@ -38,7 +38,7 @@ public record QuestionResult(Hash question, QuestionOutcome outcome, int choice,
     private static int winner(Bytes answers, VoterSet voters) {
         long[] weights = weights(answers, voters);
         for (int choice = 1; choice <= CHOICES_MAX; choice++) {
-            if (voters.decides(weights[choice])) {
+            if (voters.isQuorum(weights[choice])) {
                 return choice;
             }
         }

@@ -48,7 +48,7 @@ final class VoteCount {
         Support support = supports.computeIfAbsent(vote.choice(), _ -> new Support());
         support.votes.put(voter, vote);
         support.weight += voters.weight(voter);
-        if (voters.decides(support.weight)) {
+        if (voters.isQuorum(support.weight)) {
             quorum = vote.choice();
         }
     }
@@ -108,7 +108,7 @@ final class VoteCount {
 
     /** Returns whether a quorum has voted, for any choices. */
     boolean isQuorumHeard() {
-        return voters.decides(heardWeight);
+        return voters.isQuorum(heardWeight);
     }
 
     /** Returns the voters that have voted, for any choice. */

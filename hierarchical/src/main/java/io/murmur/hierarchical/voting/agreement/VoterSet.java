@@ -59,7 +59,7 @@ public final class VoterSet {
     }
 
     /** Returns whether this weight is a quorum. */
-    public boolean decides(long weight) {
+    public boolean isQuorum(long weight) {
         return weight >= quorum;
     }
 

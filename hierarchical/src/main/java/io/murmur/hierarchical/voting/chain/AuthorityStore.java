@@ -27,16 +27,16 @@ public final class AuthorityStore implements DecisionStore {
 
     /** Selects and returns the records of an authority. */
     public Map<String, Bytes> open(Bytes authority, SignatureCheck signatures, Hasher hasher) {
-        Map<String, Bytes> all = store.kept();
+        Map<String, Bytes> all = store.readAll();
         String own = OF_AUTHORITY + HexFormat.of().formatHex(authority.toArray()) + "/";
         SignedEpoch first = Epochs.first(all, hasher);
-        prefix = first == null || first.isBy(authority, signatures, hasher) ? "" : own;
+        prefix = first == null || first.isSignedBy(authority, signatures, hasher) ? "" : own;
         return select(all);
     }
 
     @Override
-    public Map<String, Bytes> kept() {
-        return select(store.kept());
+    public Map<String, Bytes> readAll() {
+        return select(store.readAll());
     }
 
     private Map<String, Bytes> select(Map<String, Bytes> all) {
@@ -50,14 +50,14 @@ public final class AuthorityStore implements DecisionStore {
     }
 
     @Override
-    public boolean keep(Map<String, Bytes> changes) {
-        return store.keep(prefixed(changes));
+    public boolean persist(Map<String, Bytes> changes) {
+        return store.persist(prefixed(changes));
     }
 
     @Override
-    public void keepSoon(Map<String, Bytes> changes) {
+    public void persistAsync(Map<String, Bytes> changes) {
         if (!changes.isEmpty()) {
-            store.keepSoon(prefixed(changes));
+            store.persistAsync(prefixed(changes));
         }
     }
 

@@ -14,7 +14,7 @@ public sealed interface DecisionEvent extends Event.Extended {
      * @param isVoter whether this agent has a vote
      * @param wasVoter whether it had one in the previous epoch
      */
-    record EpochBegan(int number, int voters, boolean isVoter, boolean wasVoter) implements DecisionEvent {}
+    record EpochStarted(int number, int voters, boolean isVoter, boolean wasVoter) implements DecisionEvent {}
 
     /** The agent opened a question. */
     record Asked(Hash question, long author) implements DecisionEvent {}
@@ -40,10 +40,10 @@ public sealed interface DecisionEvent extends Event.Extended {
      *
      * @param voter that voter's agent id
      */
-    record Contradicted(Evidence.Lie kind, long voter) implements DecisionEvent {}
+    record Equivocated(Evidence.Kind kind, long voter) implements DecisionEvent {}
 
     /** The agent rejected a message, which had no effect. */
-    record Refused(long from, Reason reason) implements DecisionEvent {}
+    record Rejected(long from, Reason reason) implements DecisionEvent {}
 
     /** Why a message was rejected. */
     enum Reason {

@@ -6,7 +6,7 @@ import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.Ballot;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Evidence;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence the latest evidence against each voter, by public key
  */
 public record DecisionView(
-        NavigableMap<Integer, BegunEpoch> epochs,
+        NavigableMap<Integer, StartedEpoch> epochs,
         int self,
         List<Poll> open,
         Map<Long, Certificate> certificates,
@@ -56,20 +56,20 @@ public record DecisionView(
     public record Poll(AskedQuestion asked, List<Long> weights, int answer) {
         /** Returns whether only the agreement is outstanding: the deadline has passed, or a choice has a quorum. */
         public boolean isDue(VoterSet voters, long nowMillis) {
-            return asked.question().endMillis() <= nowMillis || weights.stream().anyMatch(voters::decides);
+            return asked.question().endMillis() <= nowMillis || weights.stream().anyMatch(voters::isQuorum);
         }
     }
 
     /** Returns the current epoch; null until the first is known. */
-    public @Nullable SignedEpoch founding() {
-        return epochs.isEmpty() ? null : epochs.lastEntry().getValue().founding();
+    public @Nullable SignedEpoch currentEpoch() {
+        return epochs.isEmpty() ? null : epochs.lastEntry().getValue().signedEpoch();
     }
 
     /** Returns the last epoch in which the authority named the voters; null until the first is known. */
     public @Nullable Epoch named() {
-        SignedEpoch now = founding();
-        BegunEpoch named = now == null ? null : epochs.get(now.epoch().naming() * Epoch.CHANGES_MAX);
-        return named == null ? null : named.founding().epoch();
+        SignedEpoch now = currentEpoch();
+        StartedEpoch named = now == null ? null : epochs.get(now.epoch().naming() * Epoch.CHANGES_MAX);
+        return named == null ? null : named.signedEpoch().epoch();
     }
 
     /** Returns the proof of an epoch for a third party; null if this agent lacks part of it. */

@@ -67,6 +67,6 @@ public final class DroppedQuestions {
     }
 
     private void save(Entry entry, Bytes bytes) {
-        store.keepSoon(Collections.singletonMap(DROPPED + entry.key().hex(), bytes));
+        store.persistAsync(Collections.singletonMap(DROPPED + entry.key().hex(), bytes));
     }
 }

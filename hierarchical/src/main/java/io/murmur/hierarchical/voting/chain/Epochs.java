@@ -2,7 +2,7 @@ package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -33,7 +33,7 @@ public final class Epochs {
     /** Epochs that the authority signed or that a block names. */
     private final Map<Hash, SignedEpoch> known = new LinkedHashMap<>();
 
-    private final TreeMap<Integer, BegunEpoch> started = new TreeMap<>();
+    private final TreeMap<Integer, StartedEpoch> started = new TreeMap<>();
 
     /** Restores the state persisted before a restart. */
     public void restore(Map<String, Bytes> records, Hasher hasher) {
@@ -48,10 +48,10 @@ public final class Epochs {
                 RecordReader from = new RecordReader(bytes);
                 SignedEpoch signedEpoch = known.get(from.hash());
                 Bytes certificate = from.sized(CERTIFICATE_BYTES_MAX);
-                if (signedEpoch != null && from.isWhole()) {
+                if (signedEpoch != null && from.isComplete()) {
                     started.put(
                             signedEpoch.epoch().number(),
-                            new BegunEpoch(signedEpoch, Certificate.read(certificate, hasher)));
+                            new StartedEpoch(signedEpoch, Certificate.read(certificate, hasher)));
                 }
             }
         });
@@ -71,14 +71,14 @@ public final class Epochs {
     /** Returns the certificate of the block that ended an epoch; null until the next epoch starts. */
     @Nullable
     public Certificate lastOf(int number) {
-        Map.Entry<Integer, BegunEpoch> next = started.higherEntry(number);
+        Map.Entry<Integer, StartedEpoch> next = started.higherEntry(number);
         return next == null ? null : next.getValue().namedBy();
     }
 
     /** Returns the current epoch, or null. */
     @Nullable
     public SignedEpoch current() {
-        return started.isEmpty() ? null : started.lastEntry().getValue().founding();
+        return started.isEmpty() ? null : started.lastEntry().getValue().signedEpoch();
     }
 
     /** Returns the known epoch with this hash, or null. */
@@ -103,7 +103,7 @@ public final class Epochs {
         known.put(epoch.hash(), signedEpoch);
         started.computeIfPresent(
                 epoch.number(),
-                (_, each) -> each.founding().equals(before) ? new BegunEpoch(signedEpoch, each.namedBy()) : each);
+                (_, each) -> each.signedEpoch().equals(before) ? new StartedEpoch(signedEpoch, each.namedBy()) : each);
         return Collections.singletonMap(EPOCH + epoch.hash().hex(), signedEpoch.encode());
     }
 
@@ -115,7 +115,7 @@ public final class Epochs {
      */
     public Map<String, Bytes> start(SignedEpoch signedEpoch, @Nullable Certificate namedBy) {
         Epoch epoch = signedEpoch.epoch();
-        started.put(epoch.number(), new BegunEpoch(signedEpoch, namedBy));
+        started.put(epoch.number(), new StartedEpoch(signedEpoch, namedBy));
         Bytes certificate = namedBy == null ? Bytes.NONE : namedBy.encode();
         return Collections.singletonMap(
                 BEGUN + epoch.number(),
@@ -140,19 +140,19 @@ public final class Epochs {
 
     private boolean replacesPresent(SignedEpoch signedEpoch) {
         SignedEpoch now = current();
-        BegunEpoch named = now == null ? null : started.get(now.epoch().naming() * Epoch.CHANGES_MAX);
-        return named != null && signedEpoch.epoch().replaces(named.founding().epoch());
+        StartedEpoch named = now == null ? null : started.get(now.epoch().naming() * Epoch.CHANGES_MAX);
+        return named != null && signedEpoch.epoch().replaces(named.signedEpoch().epoch());
     }
 
     /** Returns the epoch with this number; null unless it has started. */
     @Nullable
     public SignedEpoch of(int number) {
-        BegunEpoch found = started.get(number);
-        return found == null ? null : found.founding();
+        StartedEpoch found = started.get(number);
+        return found == null ? null : found.signedEpoch();
     }
 
     /** Returns all epochs that have started, by number. */
-    public NavigableMap<Integer, BegunEpoch> started() {
+    public NavigableMap<Integer, StartedEpoch> started() {
         return started;
     }
 }

@@ -43,6 +43,6 @@ public record OpenList(int epoch, int voter, long height, Hash block, List<Hash>
         int size = from.u16();
         from.check(size <= QUESTIONS_MAX);
         List<Hash> questions = from.list(size, RecordReader::hash);
-        return from.isWhole() ? new OpenList(epoch, voter, height, block, questions) : null;
+        return from.isComplete() ? new OpenList(epoch, voter, height, block, questions) : null;
     }
 }

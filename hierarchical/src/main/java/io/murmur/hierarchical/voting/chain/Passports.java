@@ -81,7 +81,7 @@ public final class Passports {
      * @param name the name part of the key
      * @return whether a passport or revocation was stored
      */
-    public boolean learnt(String name, Entry entry) {
+    public boolean onEntry(String name, Entry entry) {
         if (name.equals(DecisionNames.PASSPORT)) {
             Passport passport = Passport.read(Bytes.of(entry.value()));
             // only the owner's entry counts, so that one agent cannot fill the capacity with the passports of others
@@ -103,7 +103,7 @@ public final class Passports {
         Passport known = passports.get(passport.key());
         boolean isNew = known == null ? hasCapacity(passport) : BY_AGE.compare(passport, known) > 0;
         // verify the signature last, because it is the expensive check
-        if (!isNew || !signatures.isBy(authority, passport.subject(hasher), passport.signature())) {
+        if (!isNew || !signatures.verify(authority, passport.subject(hasher), passport.signature())) {
             return false;
         }
         passports.put(passport.key(), passport);
@@ -125,7 +125,7 @@ public final class Passports {
     private boolean learn(Revocation revocation) {
         Revocation known = revocations.get(revocation.key());
         boolean isNew = known == null || revocation.fromMillis() > known.fromMillis();
-        if (!isNew || !revocation.isBy(authority, signatures, hasher)) {
+        if (!isNew || !revocation.isSignedBy(authority, signatures, hasher)) {
             return false;
         }
         revocations.put(revocation.key(), revocation);

@@ -2,7 +2,7 @@ package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,8 @@ public final class Republisher {
     public void onRestart(Chain chain) {
         long from = Math.max(chain.recent(), chain.height() - AFTER_RESTART_MAX);
         chain.certificates().tailMap(from).values().forEach(this::publish);
-        for (BegunEpoch started : epochs.started().values()) {
-            publish(started.founding());
+        for (StartedEpoch started : epochs.started().values()) {
+            publish(started.signedEpoch());
             if (started.namedBy() != null) {
                 publish(started.namedBy());
             }
@@ -46,10 +46,10 @@ public final class Republisher {
 
     /** Handles a deleted or invalid entry. New agents need every epoch, and the certificate that names it. */
     public void onDeleted(String name) {
-        for (BegunEpoch started : epochs.started().values()) {
+        for (StartedEpoch started : epochs.started().values()) {
             Certificate namedBy = started.namedBy();
-            if (name.equals(DecisionNames.epoch(started.founding().epoch()))) {
-                publish(started.founding());
+            if (name.equals(DecisionNames.epoch(started.signedEpoch().epoch()))) {
+                publish(started.signedEpoch());
             } else if (namedBy != null && name.equals(DecisionNames.certificate(namedBy.block()))) {
                 publish(namedBy);
             }

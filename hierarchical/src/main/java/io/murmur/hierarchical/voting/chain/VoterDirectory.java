@@ -62,7 +62,7 @@ public final class VoterDirectory {
     public void onAddressEntry(long id, Bytes address) {
         RecordReader from = new RecordReader(address);
         Address read = new Address(from.u64(), from.u64(), from.u16());
-        if (from.isWhole()) {
+        if (from.isComplete()) {
             int _ = update(id, read);
         }
     }

@@ -149,7 +149,7 @@ public record Epoch(
     }
 
     /** Returns how many arbitrary voters may fail without losing the quorum. */
-    public int failuresBorne() {
+    public int failuresTolerated() {
         VoterSet all = voterSet();
         long spare = all.total() - all.quorum();
         int tolerated = 0;
@@ -209,7 +209,7 @@ public record Epoch(
         });
         boolean sorted = IntStream.range(1, keys.size()).allMatch(i -> compare(keys.get(i - 1), keys.get(i)) < 0);
         boolean hasVotes = Arrays.stream(rule.weights(standings)).anyMatch(weight -> weight > 0);
-        return from.isWhole() && sorted && hasVotes
+        return from.isComplete() && sorted && hasVotes
                 ? of(number, millis, previous, seed, rule, level, keys, standings, hasher)
                 : null;
     }

@@ -41,7 +41,7 @@ public record Passport(
     private static final int FORMAT = 1;
 
     /** Why a passport is invalid. */
-    public enum Flaw {
+    public enum ValidationError {
         /** Another authority issued it, or it was altered. */
         FOREIGN,
         /** It is not yet valid. */
@@ -67,11 +67,11 @@ public record Passport(
     }
 
     /** Checks the signature and the validity period. Returns null if the passport is valid. */
-    public @Nullable Flaw flaw(Bytes authority, long nowMillis, SignatureCheck signatures, Hasher hasher) {
-        if (!signatures.isBy(authority, subject(hasher), signature)) {
-            return Flaw.FOREIGN;
+    public @Nullable ValidationError validate(Bytes authority, long nowMillis, SignatureCheck signatures, Hasher hasher) {
+        if (!signatures.verify(authority, subject(hasher), signature)) {
+            return ValidationError.FOREIGN;
         }
-        return nowMillis < fromMillis ? Flaw.EARLY : nowMillis < untilMillis ? null : Flaw.EXPIRED;
+        return nowMillis < fromMillis ? ValidationError.EARLY : nowMillis < untilMillis ? null : ValidationError.EXPIRED;
     }
 
     private RecordWriter unsigned() {
@@ -105,6 +105,6 @@ public record Passport(
                 from.u64(),
                 from.bytes(SIGNATURE_BYTES));
         from.check(passport.weight >= 0 && passport.fromMillis >= 0 && passport.untilMillis > passport.fromMillis);
-        return from.isWhole() ? passport : null;
+        return from.isComplete() ? passport : null;
     }
 }

@@ -40,7 +40,7 @@ final class Presence {
                         .add(block));
         long weight =
                 presence.reports.keySet().stream().mapToLong(voters::weight).sum();
-        return voters.decides(weight)
+        return voters.isQuorum(weight)
                 ? IntStream.range(0, voters.size()).map(presence::median).toArray()
                 : null;
     }
@@ -64,6 +64,6 @@ final class Presence {
         long heard = blocks.stream()
                 .filter(block -> block.report().heard().get(voter))
                 .count();
-        return (int) (heard * Standing.WHOLE / blocks.size());
+        return (int) (heard * Standing.FULL / blocks.size());
     }
 }

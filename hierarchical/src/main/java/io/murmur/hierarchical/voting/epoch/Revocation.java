@@ -39,8 +39,8 @@ public record Revocation(Bytes key, long fromMillis, long atMillis, long untilMi
         return hasher.hash(Domain.REVOCATION, bytes, 0, bytes.length);
     }
 
-    public boolean isBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
-        return signatures.isBy(authority, subject(hasher), signature);
+    public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
+        return signatures.verify(authority, subject(hasher), signature);
     }
 
     /** Returns whether it revokes a passport. */
@@ -71,6 +71,6 @@ public record Revocation(Bytes key, long fromMillis, long atMillis, long untilMi
         from.check(revocation.fromMillis >= 0
                 && revocation.atMillis >= 0
                 && revocation.untilMillis > revocation.fromMillis);
-        return from.isWhole() ? revocation : null;
+        return from.isComplete() ? revocation : null;
     }
 }

@@ -65,14 +65,14 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
 
     /** Returns a voter's next standing, before any new penalty. */
     private Standing recovered(Standing before, long millis, int heard) {
-        long grown = before.honesty() + Standing.WHOLE * Math.max(0, millis - now.millis()) / HONEST_MILLIS;
+        long grown = before.honesty() + Standing.FULL * Math.max(0, millis - now.millis()) / HONEST_MILLIS;
         int mean = (before.presence() + heard) / 2;
         int presence = (mean + PRESENCE_STEP / 2) / PRESENCE_STEP * PRESENCE_STEP;
         boolean isBack = before.isBarred() && before.backMillis() <= millis;
         return new Standing(
                 before.principal(),
                 before.stake(),
-                (int) Math.min(Standing.WHOLE, grown),
+                (int) Math.min(Standing.FULL, grown),
                 presence,
                 isBack ? now.number() : before.accusedIn(), // also settles equivocations while it was barred
                 isBack ? 0 : before.backMillis());
@@ -96,7 +96,7 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
                 .filter(voter -> voter.standing().presence() >= PRESENT)
                 .mapToLong(EpochVoter::weight)
                 .sum();
-        return epoch.failuresBorne() > 0 && epoch.voterSet().decides(present);
+        return epoch.failuresTolerated() > 0 && epoch.voterSet().isQuorum(present);
     }
 
     private boolean isOld(long millis) {

@@ -9,5 +9,5 @@ public interface SignatureCheck {
     /** The length of an Ed25519 signature. */
     int SIGNATURE_BYTES = 64;
     /** Returns whether the signature of a hash is valid for a public key. */
-    boolean isBy(Bytes publicKey, Hash subject, Bytes signature);
+    boolean verify(Bytes publicKey, Hash subject, Bytes signature);
 }

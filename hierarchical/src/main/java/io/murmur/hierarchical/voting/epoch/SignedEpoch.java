@@ -32,8 +32,8 @@ public record SignedEpoch(Epoch epoch, Bytes signature) {
         return signature.length() > 0;
     }
 
-    public boolean isBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
-        return isSigned() && signatures.isBy(authority, subject(epoch, hasher), signature);
+    public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
+        return isSigned() && signatures.verify(authority, subject(epoch, hasher), signature);
     }
 
     /** Returns the canonical encoding. */
@@ -47,7 +47,7 @@ public record SignedEpoch(Epoch epoch, Bytes signature) {
         Bytes encoded = from.sized(EPOCH_BYTES_MAX);
         Bytes signature = from.sized(SIGNATURE_BYTES);
         from.check(signature.length() == 0 || signature.length() == SIGNATURE_BYTES);
-        Epoch epoch = from.isWhole() ? Epoch.read(encoded, hasher) : null;
+        Epoch epoch = from.isComplete() ? Epoch.read(encoded, hasher) : null;
         return epoch == null ? null : new SignedEpoch(epoch, signature);
     }
 }

@@ -15,15 +15,15 @@ import io.murmur.protocol.wire.RecordWriter;
  */
 public record Standing(int principal, int stake, int honesty, int presence, int accusedIn, long backMillis) {
     /** 100 %, in thousandths. */
-    public static final int WHOLE = 1_000;
+    public static final int FULL = 1_000;
 
     /** Bars a voter until the authority names it again. */
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Returns the initial standing of a voter that the authority has just named. */
     static Standing named(int principal, int votes, int epoch) {
-        int stake = WHOLE * Math.min(votes, Passport.WEIGHT_MAX);
-        return new Standing(principal, stake, WHOLE, WHOLE, epoch - 1, 0);
+        int stake = FULL * Math.min(votes, Passport.WEIGHT_MAX);
+        return new Standing(principal, stake, FULL, FULL, epoch - 1, 0);
     }
 
     /** Returns whether the voter has no weight, regardless of its stake. */
@@ -38,8 +38,8 @@ public record Standing(int principal, int stake, int honesty, int presence, int 
     static Standing read(RecordReader from) {
         Standing standing = new Standing(from.u16(), from.u32(), from.u16(), from.u16(), from.u32(), from.u64());
         from.check(standing.stake >= 0
-                && standing.honesty <= WHOLE
-                && standing.presence <= WHOLE
+                && standing.honesty <= FULL
+                && standing.presence <= FULL
                 && standing.backMillis >= 0);
         return standing;
     }

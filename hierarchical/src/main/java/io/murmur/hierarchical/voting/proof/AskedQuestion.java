@@ -32,7 +32,7 @@ public record AskedQuestion(Hash id, Bytes key, Question question, long author) 
         long author = from.u64();
         Bytes key = from.sized(KEY_BYTES_MAX);
         Bytes text = from.sized(QUESTION_BYTES_MAX);
-        Question question = from.isWhole() ? Question.read(text) : null;
+        Question question = from.isComplete() ? Question.read(text) : null;
         return question == null
                 ? null
                 : new AskedQuestion(Question.id(key.toArray(), text, hasher), key, question, author);

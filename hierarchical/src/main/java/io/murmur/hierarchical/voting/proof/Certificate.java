@@ -35,7 +35,7 @@ public record Certificate(Block block, int round, List<Vote> precommits) {
 
     /** Returns whether a quorum of the epoch's voters signed the block. */
     public boolean isValidIn(Epoch epoch, SignatureCheck signatures, Hasher hasher) {
-        return new CertificateCheck(signatures, hasher).refusal(this, epoch) == null;
+        return new CertificateCheck(signatures, hasher).verify(this, epoch) == null;
     }
 
     /** Returns the canonical encoding. */
@@ -65,6 +65,6 @@ public record Certificate(Block block, int round, List<Vote> precommits) {
                         block.height(), round, each.u16(), Phase.PRECOMMIT, choice, each.bytes(SIGNATURE_BYTES)));
         boolean sorted = IntStream.range(1, precommits.size())
                 .allMatch(i -> precommits.get(i - 1).voter() < precommits.get(i).voter());
-        return from.isWhole() && sorted ? new Certificate(block, round, precommits) : null;
+        return from.isComplete() && sorted ? new Certificate(block, round, precommits) : null;
     }
 }

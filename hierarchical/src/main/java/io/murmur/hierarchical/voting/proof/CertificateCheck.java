@@ -19,7 +19,7 @@ public final class CertificateCheck {
     private final Hasher hasher;
 
     /** Why a certificate is rejected. */
-    public enum Refusal {
+    public enum RejectionReason {
         /** The bytes are not a valid {@link DecisionProof}. */
         UNREADABLE,
         /** The authority did not sign the voter set. */
@@ -41,12 +41,12 @@ public final class CertificateCheck {
     }
 
     /** The outcome of a verification. */
-    public sealed interface Finding {
+    public sealed interface Verification {
         /** The proof is valid, and the question has this result. */
-        record Accepted(DecisionProof decision, Question question, QuestionResult result) implements Finding {}
+        record Accepted(DecisionProof decision, Question question, QuestionResult result) implements Verification {}
 
         /** The proof is invalid. */
-        record Refused(Refusal why) implements Finding {}
+        record Rejected(RejectionReason why) implements Verification {}
     }
 
     public CertificateCheck(SignatureCheck signatures, Hasher hasher) {
@@ -55,25 +55,25 @@ public final class CertificateCheck {
     }
 
     /** Verifies an encoded {@link DecisionProof} against an authority's public key. */
-    public Finding check(Bytes encoded, Bytes authority) {
+    public Verification check(Bytes encoded, Bytes authority) {
         DecisionProof decision = DecisionProof.read(encoded, hasher);
         Question question = decision == null ? null : Question.read(decision.encodedQuestion());
         if (decision == null || question == null) {
-            return new Finding.Refused(Refusal.UNREADABLE);
+            return new Verification.Rejected(RejectionReason.UNREADABLE);
         }
-        Refusal refusal = refusal(decision.trail(), authority);
+        RejectionReason refusal = verify(decision.trail(), authority);
         if (refusal == null) {
-            refusal = refusal(decision.certificate(), decision.trail().end());
+            refusal = verify(decision.certificate(), decision.trail().end());
         }
         if (refusal != null) {
-            return new Finding.Refused(refusal);
+            return new Verification.Rejected(refusal);
         }
         Hash id = decision.question(hasher);
         return decision.certificate().block().results().stream()
                 .filter(result -> result.question().equals(id))
                 .findFirst()
                 .map(result -> answers(decision, question, result))
-                .orElse(new Finding.Refused(Refusal.OTHER_QUESTION));
+                .orElse(new Verification.Rejected(RejectionReason.OTHER_QUESTION));
     }
 
     /**
@@ -94,13 +94,13 @@ public final class CertificateCheck {
     }
 
     /** Verifies each link from the authority's epoch to the trail's end. Returns null if the trail is valid. */
-    public @Nullable Refusal refusal(EpochTrail trail, Bytes authority) {
-        if (!trail.start().isBy(authority, signatures, hasher)) {
-            return Refusal.OTHER_AUTHORITY;
+    public @Nullable RejectionReason verify(EpochTrail trail, Bytes authority) {
+        if (!trail.start().isSignedBy(authority, signatures, hasher)) {
+            return RejectionReason.OTHER_AUTHORITY;
         }
         Epoch epoch = trail.start().epoch();
         for (EpochTrail.Link link : trail.links()) {
-            Refusal refusal = refusal(link.certificate(), epoch);
+            RejectionReason refusal = verify(link.certificate(), epoch);
             if (refusal != null) {
                 return refusal;
             }
@@ -109,44 +109,44 @@ public final class CertificateCheck {
                             .block()
                             .nextEpoch()
                             .equals(link.epoch().hash())) {
-                return Refusal.OTHER_EPOCH;
+                return RejectionReason.OTHER_EPOCH;
             }
             epoch = link.epoch();
         }
         return null;
     }
 
-    private static Finding answers(DecisionProof decision, Question question, QuestionResult result) {
+    private static Verification answers(DecisionProof decision, Question question, QuestionResult result) {
         int voters = decision.trail().end().voters().size();
         int choices = question.choices().size();
         boolean named = result.choice() <= choices
                 && IntStream.range(0, voters).allMatch(voter -> result.answer(voter) <= choices);
-        return named ? new Finding.Accepted(decision, question, result) : new Finding.Refused(Refusal.FALSE_COUNT);
+        return named ? new Verification.Accepted(decision, question, result) : new Verification.Rejected(RejectionReason.FALSE_COUNT);
     }
 
     /** Verifies a certificate against an epoch. Returns null if a quorum of its voters signed a consistent block. */
-    public @Nullable Refusal refusal(Certificate certificate, Epoch epoch) {
+    public @Nullable RejectionReason verify(Certificate certificate, Epoch epoch) {
         VoterSet voters = epoch.voterSet();
         Block block = certificate.block();
         List<Vote> precommits = certificate.precommits();
         if (block.epoch() != epoch.number()) {
-            return Refusal.OTHER_EPOCH;
+            return RejectionReason.OTHER_EPOCH;
         }
         if (!block.isConsistent(voters)) {
-            return Refusal.FALSE_COUNT;
+            return RejectionReason.FALSE_COUNT;
         }
         if (precommits.stream().anyMatch(vote -> vote.voter() >= voters.size())) {
-            return Refusal.UNKNOWN_VOTER;
+            return RejectionReason.UNKNOWN_VOTER;
         }
         // check the weight first, because signatures are expensive
-        if (!voters.decides(precommits.stream()
+        if (!voters.isQuorum(precommits.stream()
                 .mapToLong(vote -> voters.weight(vote.voter()))
                 .sum())) {
-            return Refusal.NO_QUORUM;
+            return RejectionReason.NO_QUORUM;
         }
         boolean authentic = precommits.stream()
-                .allMatch(vote -> signatures.isBy(
+                .allMatch(vote -> signatures.verify(
                         epoch.voters().get(vote.voter()).key(), vote.subject(epoch.hash(), hasher), vote.signature()));
-        return authentic ? null : Refusal.FORGED_SIGNATURE;
+        return authentic ? null : RejectionReason.FORGED_SIGNATURE;
     }
 }

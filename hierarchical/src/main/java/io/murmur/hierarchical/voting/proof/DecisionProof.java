@@ -45,7 +45,7 @@ public record DecisionProof(EpochTrail trail, Bytes questionKey, Bytes encodedQu
         Bytes key = from.sized(LENGTH_MAX);
         Bytes question = from.sized(LENGTH_MAX);
         Bytes encodedCertificate = from.bytes(from.u32());
-        if (!from.isWhole()) {
+        if (!from.isComplete()) {
             return null;
         }
         Certificate certificate = Certificate.read(encodedCertificate, hasher);

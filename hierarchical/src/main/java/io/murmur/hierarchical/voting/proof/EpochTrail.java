@@ -29,11 +29,11 @@ public record EpochTrail(SignedEpoch start, List<Link> links) {
     public record Link(Certificate certificate, Epoch epoch) {}
 
     /** Returns the trail to the epoch with a number; null if part of it is unknown. */
-    public static @Nullable EpochTrail to(int number, NavigableMap<Integer, BegunEpoch> started) {
+    public static @Nullable EpochTrail to(int number, NavigableMap<Integer, StartedEpoch> started) {
         List<Link> links = new ArrayList<>();
-        for (Map.Entry<Integer, BegunEpoch> each :
+        for (Map.Entry<Integer, StartedEpoch> each :
                 started.headMap(number, true).descendingMap().entrySet()) {
-            SignedEpoch signedEpoch = each.getValue().founding();
+            SignedEpoch signedEpoch = each.getValue().signedEpoch();
             Certificate namedBy = each.getValue().namedBy();
             if (signedEpoch.isSigned()) {
                 return new EpochTrail(signedEpoch, List.copyOf(links.reversed()));
@@ -84,6 +84,6 @@ public record EpochTrail(SignedEpoch start, List<Link> links) {
     public static @Nullable EpochTrail read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         EpochTrail trail = read(from, hasher);
-        return from.isWhole() ? trail : null;
+        return from.isComplete() ? trail : null;
     }
 }

@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * Evidence of equivocation: two conflicting messages signed by one voter. An honest voter persists a message before
  * sending it, so this voter is Byzantine or its key was copied. Any third party can verify it.
  *
- * @param lie the type of the two messages
+ * @param kind the type of the two messages
  * @param epoch the number of the epoch that the voter's index refers to
  * @param one the message whose bytes sort first
  */
-public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
+public record Evidence(Kind kind, int epoch, int voter, Bytes one, Bytes other) {
     private static final int FORMAT = 1;
     private static final int MESSAGE_BYTES_MAX = 2_048;
 
     /** The type of the conflicting messages. */
-    public enum Lie {
+    public enum Kind {
         /** Two ballots for one question. */
         ANSWERS,
         /** Two proposals in one round. */
@@ -38,7 +38,7 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
 
     /** Returns the evidence that two messages form; null if they do not conflict. */
     public static @Nullable Evidence of(Content one, Content other) {
-        Lie type = lie(one, other);
+        Kind type = kind(one, other);
         Bytes first = DecisionCodec.write(one);
         Bytes second = DecisionCodec.write(other);
         boolean isFirst = Arrays.compareUnsigned(first.toArray(), second.toArray()) < 0;
@@ -55,31 +55,31 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
         };
     }
 
-    private static @Nullable Lie lie(Content one, Content other) {
+    private static @Nullable Kind kind(Content one, Content other) {
         if (one.epoch() != other.epoch() || voter(one) != voter(other)) {
             return null;
         }
         if (one instanceof Content.OfBallot(var first) && other instanceof Content.OfBallot(var second)) {
             boolean conflicts = first.question().equals(second.question()) && first.choice() != second.choice();
-            return conflicts ? Lie.ANSWERS : null;
+            return conflicts ? Kind.ANSWERS : null;
         }
         return one instanceof Content.OfAgreement(var _, var first)
                         && other instanceof Content.OfAgreement(var _, var second)
                         && first.height() == second.height()
                         && first.round() == second.round()
-                ? lie(first, second)
+                ? kind(first, second)
                 : null;
     }
 
-    private static @Nullable Lie lie(Signed one, Signed other) {
+    private static @Nullable Kind kind(Signed one, Signed other) {
         if (one instanceof Proposal first && other instanceof Proposal second) {
-            return first.choice().equals(second.choice()) ? null : Lie.PROPOSALS;
+            return first.choice().equals(second.choice()) ? null : Kind.PROPOSALS;
         }
         return one instanceof Vote first
                         && other instanceof Vote second
                         && first.phase() == second.phase()
                         && !first.choice().equals(second.choice())
-                ? Lie.VOTES
+                ? Kind.VOTES
                 : null;
     }
 
@@ -97,10 +97,10 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
         return switch (content) {
             case Content.OfBallot(var ballot) -> {
                 Hash subject = Ballot.subject(of, ballot.question(), ballot.choice(), hasher);
-                yield signatures.isBy(key, subject, ballot.signature());
+                yield signatures.verify(key, subject, ballot.signature());
             }
             case Content.OfAgreement(var _, var signed) ->
-                signatures.isBy(key, signed.subject(of.hash(), hasher), signed.signature());
+                signatures.verify(key, signed.subject(of.hash(), hasher), signed.signature());
             case null, default -> false;
         };
     }
@@ -116,7 +116,7 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
         from.check(from.u8() == FORMAT);
         Bytes first = from.sized(MESSAGE_BYTES_MAX);
         Bytes second = from.sized(MESSAGE_BYTES_MAX);
-        Content one = from.isWhole() ? DecisionCodec.read(first, hasher) : null;
+        Content one = from.isComplete() ? DecisionCodec.read(first, hasher) : null;
         Content other = one == null ? null : DecisionCodec.read(second, hasher);
         Evidence evidence = one == null || other == null ? null : of(one, other);
         return evidence != null && evidence.one.equals(first) ? evidence : null;

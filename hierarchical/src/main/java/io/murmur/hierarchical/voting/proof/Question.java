@@ -55,7 +55,7 @@ public record Question(String text, List<String> choices, long endMillis) {
         int size = from.u8();
         from.check(endMillis >= 0 && size >= CHOICES_MIN && size <= QuestionResult.CHOICES_MAX);
         List<String> choices = from.list(size, each -> each.text(CHOICE_BYTES_MAX));
-        return from.isWhole() ? new Question(text, choices, endMillis) : null;
+        return from.isComplete() ? new Question(text, choices, endMillis) : null;
     }
 
     /** Returns a question's id: the hash of its key and its encoding, so any change makes it another question. */

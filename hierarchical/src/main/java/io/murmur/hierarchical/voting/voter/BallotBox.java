@@ -5,7 +5,7 @@ import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.hierarchical.voting.proof.Ballot;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.protocol.host.AgentContext;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /** Casts this voter's ballots and verifies those of other voters, for one epoch. */
 final class BallotBox {
     private final AgentContext local;
-    private final OwnSignature own;
+    private final VoteSigner own;
     private final VoterSignatures signatures;
     private final Epoch epoch;
     private final Questions questions;
@@ -41,7 +41,7 @@ final class BallotBox {
      */
     BallotBox(
             AgentContext local,
-            OwnSignature own,
+            VoteSigner own,
             VoterSignatures signatures,
             Epoch epoch,
             Questions questions,
@@ -140,7 +140,7 @@ final class BallotBox {
             return false;
         }
         if (!question.hasChoice(ballot.choice())) {
-            local.observe(new DecisionEvent.Refused(sender, DecisionEvent.Reason.MALFORMED));
+            local.observe(new DecisionEvent.Rejected(sender, DecisionEvent.Reason.MALFORMED));
             return false;
         }
         Hash subject = Ballot.subject(

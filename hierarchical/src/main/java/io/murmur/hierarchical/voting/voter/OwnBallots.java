@@ -74,7 +74,7 @@ public final class OwnBallots {
                     .toBytes();
             changes.put(BALLOT + ballot.question().hex(), bytes);
         }
-        if (!store.keep(changes)) {
+        if (!store.persist(changes)) {
             return false;
         }
         ballots.forEach(ballot ->

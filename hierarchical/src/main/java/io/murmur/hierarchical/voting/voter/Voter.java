@@ -17,7 +17,7 @@ import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
-import io.murmur.hierarchical.voting.epoch.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.DecisionCodec;
@@ -48,7 +48,7 @@ public final class Voter implements OpenBlock.Context {
 
     private final AgentContext local;
     private final DecisionSettings settings;
-    private final OwnSignature own;
+    private final VoteSigner own;
     private final VoterSignatures signatures;
     private final BallotBox box;
     private final DecisionStore store;
@@ -81,7 +81,7 @@ public final class Voter implements OpenBlock.Context {
     public Voter(
             AgentContext local,
             DecisionSettings settings,
-            OwnSignature own,
+            VoteSigner own,
             SignatureCheck signatures,
             DecisionStore store,
             Chain chain,
@@ -218,7 +218,7 @@ public final class Voter implements OpenBlock.Context {
     }
 
     private static void respond(Reply reply, Content content) {
-        reply.say(new Message.Extension(DecisionCodec.write(content)));
+        reply.add(new Message.Extension(DecisionCodec.write(content)));
     }
 
     private void onConsensusMessage(Signed signed, long sender) {
@@ -444,7 +444,7 @@ public final class Voter implements OpenBlock.Context {
 
     @Override
     public boolean persist(Map<String, Bytes> changes) {
-        return store.keep(changes);
+        return store.persist(changes);
     }
 
     @Override

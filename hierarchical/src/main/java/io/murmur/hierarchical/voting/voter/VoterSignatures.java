@@ -29,9 +29,9 @@ final class VoterSignatures {
     boolean verify(int voter, Hash subject, Bytes signature, long sender) {
         DecisionEvent.Reason reason = voter >= voters.size()
                 ? DecisionEvent.Reason.UNKNOWN_VOTER
-                : check.isBy(voters.get(voter).key(), subject, signature) ? null : DecisionEvent.Reason.FORGED;
+                : check.verify(voters.get(voter).key(), subject, signature) ? null : DecisionEvent.Reason.FORGED;
         if (reason != null) {
-            local.observe(new DecisionEvent.Refused(sender, reason));
+            local.observe(new DecisionEvent.Rejected(sender, reason));
         }
         return reason == null;
     }

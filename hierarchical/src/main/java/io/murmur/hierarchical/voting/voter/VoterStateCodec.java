@@ -70,7 +70,7 @@ public final class VoterStateCodec {
         Proposal proposal = message(from, hasher, Proposal.class);
         Vote prevote = message(from, hasher, Vote.class);
         Vote precommit = message(from, hasher, Vote.class);
-        return from.isWhole()
+        return from.isComplete()
                 ? new VoterState(height, round, step, lockedRound, locked, valid, proposal, prevote, precommit)
                 : null;
     }

@@ -65,7 +65,7 @@ class PassportsProperties {
     }
 
     private static boolean learn(Passports passports, Entry entry) {
-        return passports.learnt(DecisionNames.of(entry), entry);
+        return passports.onEntry(DecisionNames.of(entry), entry);
     }
 
     @Example
@@ -142,7 +142,7 @@ class PassportsProperties {
         assertEquals(revocation, Revocation.read(revocation.encode()));
         assertEquals(revocation, Passports.revocation(published(revocation)));
         assertNull(Passports.revocation(published(passport(ADA, 1))));
-        assertTrue(revocation.isBy(AUTHORITY.publicKey(), TestKey::verify, hasher));
+        assertTrue(revocation.isSignedBy(AUTHORITY.publicKey(), TestKey::verify, hasher));
     }
 
     @Property(tries = 200)

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.hierarchical.voting.TestKey;
-import io.murmur.hierarchical.voting.epoch.Passport.Flaw;
+import io.murmur.hierarchical.voting.epoch.Passport.ValidationError;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -23,21 +23,21 @@ class PassportTest {
         return unsigned.signed(by.sign(unsigned.subject(hasher)));
     }
 
-    private @Nullable Flaw validate(Passport of, long millis) {
-        return of.flaw(AUTHORITY.publicKey(), millis, TestKey::verify, hasher);
+    private @Nullable ValidationError validate(Passport of, long millis) {
+        return of.validate(AUTHORITY.publicKey(), millis, TestKey::verify, hasher);
     }
 
     @Test
     void isValidOnlyWithinItsPeriod() {
-        assertEquals(Flaw.EARLY, validate(passport, 999));
+        assertEquals(ValidationError.EARLY, validate(passport, 999));
         assertNull(validate(passport, 1_000));
         assertNull(validate(passport, 1_999));
-        assertEquals(Flaw.EXPIRED, validate(passport, 2_000));
+        assertEquals(ValidationError.EXPIRED, validate(passport, 2_000));
     }
 
     @Test
     void isInvalidIfAnotherAuthoritySignedIt() {
-        assertEquals(Flaw.FOREIGN, validate(signed(new TestKey(101)), 1_500));
+        assertEquals(ValidationError.FOREIGN, validate(signed(new TestKey(101)), 1_500));
     }
 
     @Test
@@ -53,7 +53,7 @@ class PassportTest {
             bad[bit / 8] ^= (byte) (1 << (bit % 8));
             Passport read = Passport.read(Bytes.of(bad));
             assertNotEquals(passport, read);
-            assertEquals(Flaw.FOREIGN, read == null ? Flaw.FOREIGN : validate(read, 1_500), "bit " + bit);
+            assertEquals(ValidationError.FOREIGN, read == null ? ValidationError.FOREIGN : validate(read, 1_500), "bit " + bit);
         }
     }
 }

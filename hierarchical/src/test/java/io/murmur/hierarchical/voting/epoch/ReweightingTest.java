@@ -72,7 +72,7 @@ class ReweightingTest {
         assertTrue(weight > 0 && 2 * weight < back.voters().get(0).weight(), "it has to earn its honesty again");
 
         Epoch forgiven = next(back, accusing(), 40 * DAY);
-        assertEquals(Standing.WHOLE, forgiven.voters().get(3).standing().honesty());
+        assertEquals(Standing.FULL, forgiven.voters().get(3).standing().honesty());
         assertTrue(forgiven.voters().get(3).weight() > weight);
     }
 
@@ -106,7 +106,7 @@ class ReweightingTest {
     void theQuorumDoesNotRiseSoFarThatOneSilentVoterStopsAll() {
         Epoch after = next(named(7), accusing(0, 1), 1_000);
         assertEquals(QuorumLevel.THREE_QUARTERS, after.level(), "82 % would be all of the five that are left");
-        assertEquals(1, after.failuresBorne());
+        assertEquals(1, after.failuresTolerated());
     }
 
     /** Returns one report per proposer. Byzantine proposers invert theirs. */
@@ -132,7 +132,7 @@ class ReweightingTest {
         assertNotNull(after);
         assertEquals(500, after.voters().get(9).standing().presence());
         assertTrue(after.voters().get(9).weight() < after.voters().get(0).weight());
-        assertEquals(Standing.WHOLE, after.voters().get(0).standing().presence());
+        assertEquals(Standing.FULL, after.voters().get(0).standing().presence());
         assertNull(next(now, accusing(), DAY - 1, reports(TEN, set(9), set())), "not before a day is over");
         assertNull(
                 next(now, accusing(), DAY, reports(TEN, set(9), set()).subList(0, 6)),

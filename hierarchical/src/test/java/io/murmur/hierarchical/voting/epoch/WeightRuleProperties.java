@@ -28,8 +28,8 @@ class WeightRuleProperties {
             standings.add(standing(
                     random.nextInt(principals),
                     1 + random.nextInt(1 << random.nextInt(24)),
-                    random.nextInt(Standing.WHOLE + 1),
-                    random.nextInt(Standing.WHOLE + 1),
+                    random.nextInt(Standing.FULL + 1),
+                    random.nextInt(Standing.FULL + 1),
                     random.nextInt(5) == 0 ? 1 : 0));
         }
         return standings;

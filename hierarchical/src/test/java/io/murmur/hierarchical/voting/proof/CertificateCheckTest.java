@@ -16,8 +16,8 @@ import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.RejectionReason;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -80,15 +80,15 @@ class CertificateCheckTest {
         return signed(block(0, result(1, 1, 2, 1, 0, 1, 1)), 0, 2, 3, 5, 6);
     }
 
-    private void assertRejected(Refusal why, DecisionProof decision) {
-        assertEquals(new Finding.Refused(why), check.check(decision.encode(), AUTHORITY.publicKey()));
+    private void assertRejected(RejectionReason why, DecisionProof decision) {
+        assertEquals(new Verification.Rejected(why), check.check(decision.encode(), AUTHORITY.publicKey()));
     }
 
     @Test
     void acceptsFiveOfSevenSignatures() {
         DecisionProof good = good();
-        Finding.Accepted accepted =
-                assertInstanceOf(Finding.Accepted.class, check.check(good.encode(), AUTHORITY.publicKey()));
+        Verification.Accepted accepted =
+                assertInstanceOf(Verification.Accepted.class, check.check(good.encode(), AUTHORITY.publicKey()));
         assertEquals(good, accepted.decision());
         assertEquals(QUESTION, accepted.question());
         assertEquals(QuestionOutcome.DECIDED, accepted.result().outcome());
@@ -99,16 +99,16 @@ class CertificateCheckTest {
     @Test
     void rejectsAProofWithAnyByteChanged() {
         byte[] good = good().encode().toArray();
-        Set<Refusal> reasons = EnumSet.noneOf(Refusal.class);
+        Set<RejectionReason> reasons = EnumSet.noneOf(RejectionReason.class);
         for (int at = 0; at < good.length; at++) {
             byte[] bad = good.clone();
             bad[at] ^= (byte) (1 << (at % 8));
-            Finding.Refused rejected = assertInstanceOf(
-                    Finding.Refused.class, check.check(Bytes.of(bad), AUTHORITY.publicKey()), "byte " + at);
+            Verification.Rejected rejected = assertInstanceOf(
+                    Verification.Rejected.class, check.check(Bytes.of(bad), AUTHORITY.publicKey()), "byte " + at);
             reasons.add(rejected.why());
         }
         assertTrue(reasons.containsAll(EnumSet.of(
-                Refusal.UNREADABLE, Refusal.OTHER_AUTHORITY, Refusal.FORGED_SIGNATURE, Refusal.OTHER_QUESTION)));
+                RejectionReason.UNREADABLE, RejectionReason.OTHER_AUTHORITY, RejectionReason.FORGED_SIGNATURE, RejectionReason.OTHER_QUESTION)));
     }
 
     @Test
@@ -116,7 +116,7 @@ class CertificateCheckTest {
         byte[] good = good().encode().toArray();
         for (int length = 0; length < good.length; length++) {
             assertEquals(
-                    new Finding.Refused(Refusal.UNREADABLE),
+                    new Verification.Rejected(RejectionReason.UNREADABLE),
                     check.check(Bytes.copyOf(good, 0, length), AUTHORITY.publicKey()));
         }
     }
@@ -124,33 +124,33 @@ class CertificateCheckTest {
     @Test
     void rejectsTheVotersOfAnotherAuthority() {
         assertEquals(
-                new Finding.Refused(Refusal.OTHER_AUTHORITY),
+                new Verification.Rejected(RejectionReason.OTHER_AUTHORITY),
                 check.check(good().encode(), new TestKey(101).publicKey()));
     }
 
     @Test
     void rejectsABlockOfAnotherEpoch() {
-        assertRejected(Refusal.OTHER_EPOCH, signed(block(1, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3, 4));
+        assertRejected(RejectionReason.OTHER_EPOCH, signed(block(1, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3, 4));
     }
 
     @Test
     void rejectsAnOutcomeThatContradictsItsAnswers() {
         QuestionResult fair = result(1, 1, 1, 1, 1, 2, 2);
         QuestionResult turned = new QuestionResult(id, QuestionOutcome.DECIDED, 2, fair.answers());
-        assertRejected(Refusal.FALSE_COUNT, signed(block(0, turned), 0, 1, 2, 3, 4));
+        assertRejected(RejectionReason.FALSE_COUNT, signed(block(0, turned), 0, 1, 2, 3, 4));
     }
 
     @Test
     void rejectsAChoiceThatTheQuestionDoesNotHave() {
         int beyond = QUESTION.choices().size() + 1;
-        assertRejected(Refusal.FALSE_COUNT, signed(block(0, result(1, 1, 1, 1, 1, 1, beyond)), 0, 1, 2, 3, 4));
+        assertRejected(RejectionReason.FALSE_COUNT, signed(block(0, result(1, 1, 1, 1, 1, 1, beyond)), 0, 1, 2, 3, 4));
         QuestionResult chosen = result(beyond, beyond, beyond, beyond, beyond, beyond, beyond);
-        assertRejected(Refusal.FALSE_COUNT, signed(block(0, chosen), 0, 1, 2, 3, 4));
+        assertRejected(RejectionReason.FALSE_COUNT, signed(block(0, chosen), 0, 1, 2, 3, 4));
     }
 
     @Test
     void rejectsFourOfSevenSignatures() {
-        assertRejected(Refusal.NO_QUORUM, signed(block(0, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3));
+        assertRejected(RejectionReason.NO_QUORUM, signed(block(0, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3));
     }
 
     @Test
@@ -159,7 +159,7 @@ class CertificateCheckTest {
         List<Vote> precommits = IntStream.range(0, 5)
                 .mapToObj(voter -> precommit(block, voter, keys.get(Math.min(voter, 3))))
                 .toList();
-        assertRejected(Refusal.FORGED_SIGNATURE, record(new Certificate(block, ROUND, precommits)));
+        assertRejected(RejectionReason.FORGED_SIGNATURE, record(new Certificate(block, ROUND, precommits)));
     }
 
     @Test
@@ -168,14 +168,14 @@ class CertificateCheckTest {
         List<Vote> precommits = IntStream.of(0, 1, 2, 3, 4, 7)
                 .mapToObj(voter -> precommit(block, voter, voter < 7 ? keys.get(voter) : new TestKey(50)))
                 .toList();
-        assertRejected(Refusal.UNKNOWN_VOTER, record(new Certificate(block, ROUND, precommits)));
+        assertRejected(RejectionReason.UNKNOWN_VOTER, record(new Certificate(block, ROUND, precommits)));
     }
 
     @Test
     void rejectsTheResultOfAnotherQuestion() {
         DecisionProof good = good();
         Bytes other = new Question("roll out v3?", QUESTION.choices(), QUESTION.endMillis()).encode();
-        assertRejected(Refusal.OTHER_QUESTION, new DecisionProof(good.trail(), KEY, other, good.certificate()));
+        assertRejected(RejectionReason.OTHER_QUESTION, new DecisionProof(good.trail(), KEY, other, good.certificate()));
     }
 
     @Test
@@ -192,6 +192,6 @@ class CertificateCheckTest {
 
     private int tolerated(int... weights) {
         return epoch(IntStream.range(0, weights.length).mapToObj(TestKey::new).toList(), weights)
-                .failuresBorne();
+                .failuresTolerated();
     }
 }

@@ -2,7 +2,7 @@ package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
-import io.murmur.config.Documented;
+import io.murmur.config.ConfigTemplate;
 import io.murmur.config.Setting;
 import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.cli.base.Failure;
@@ -134,7 +134,7 @@ public final class AgentCommand implements Callable<Integer> {
         CommandLine line = spec.commandLine();
         Map<String, Setting> options = options();
         if (print) {
-            line.getOut().print(Documented.with(overrides(options)));
+            line.getOut().print(ConfigTemplate.with(overrides(options)));
             line.getOut().flush();
             return 0;
         }
@@ -228,7 +228,7 @@ public final class AgentCommand implements Callable<Integer> {
     private String validate(Config config) throws IOException {
         Config.Security security = config.security();
         boolean keys = !security.keys().isEmpty() || !security.keyFile().isEmpty();
-        ConfigReader.unused(System.getenv())
+        ConfigReader.unknownVariables(System.getenv())
                 .forEach((variable, reason) -> spec.commandLine()
                         .getErr()
                         .println("murmur: ignoring the variable " + variable + ": " + reason));

@@ -59,7 +59,7 @@ final class AgentProcess {
         Sidecar sidecar;
         Console console = Console.install(err, config.log());
         try {
-            ConfigReader.unused(System.getenv()).forEach(AgentProcess::warn);
+            ConfigReader.unknownVariables(System.getenv()).forEach(AgentProcess::warn);
             sidecar = start(config, new AgentSource(loader, devKey, console));
             started.complete(sidecar);
         } finally {
@@ -91,7 +91,7 @@ final class AgentProcess {
 
     private static void reload(Sidecar sidecar) {
         try {
-            sidecar.operations().reload().now();
+            sidecar.operations().reload().run();
         } catch (OperationException e) {
             LOG.log(Logger.Level.DEBUG, "reload failed; the reason is already logged", e);
         }
@@ -101,7 +101,7 @@ final class AgentProcess {
         try {
             Keyring keyring = Keys.of(config, source.devKey());
             Sidecar sidecar = Sidecar.start(config, keyring, source, Build.VERSION, List.of(swarmLog));
-            swarmLog.begin(sidecar.node());
+            swarmLog.start(sidecar.node());
             return sidecar;
         } catch (StoreException | IOException | IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));

@@ -42,7 +42,7 @@ record AgentSource(Loader loader, boolean devKey, Console console) implements Co
     }
 
     @Override
-    public void taken(Config config) {
-        console.from(config.log().level());
+    public void onReload(Config config) {
+        console.changeLevel(config.log().level());
     }
 }

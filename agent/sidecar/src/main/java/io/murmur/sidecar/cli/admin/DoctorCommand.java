@@ -59,7 +59,7 @@ public final class DoctorCommand extends ApiCommand {
         } else {
             (findings.isEmpty() ? List.of(summary) : findings).forEach(out()::println);
         }
-        return findings.isEmpty() ? 0 : Failure.NO;
+        return findings.isEmpty() ? 0 : Failure.NEGATIVE;
     }
 
     /** Returns a client for the agent, at the address in its configuration if one is given. */
@@ -79,7 +79,7 @@ public final class DoctorCommand extends ApiCommand {
         try {
             health = Json.read(response, HealthDocument.class);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.NO, "the response is not from a Murmur agent; check --api");
+            throw new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent; check --api");
         }
         VersionDocument agent = Json.read(client.get("/v1/version"), VersionDocument.class);
         MembersDocument members = Json.read(client.get("/v1/members"), MembersDocument.class);

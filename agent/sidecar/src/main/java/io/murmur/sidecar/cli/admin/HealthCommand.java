@@ -16,7 +16,7 @@ public final class HealthCommand extends ApiCommand {
     @Override
     public Integer call() {
         HealthDocument health = show(client().health(), HealthDocument.class, HealthCommand::print);
-        return health.ready() ? 0 : Failure.NO;
+        return health.ready() ? 0 : Failure.NEGATIVE;
     }
 
     private static void print(HealthDocument health, PrintWriter out) {

@@ -87,7 +87,7 @@ public final class Keys {
 
     private static List<String> lines(Path file) throws IOException {
         try {
-            refuseOpen(file);
+            checkPermissions(file);
             return new KeyFile(file).read();
         } catch (IOException e) {
             throw new IOException("cannot read the keys in " + file + ": " + InputFile.reason(e), e);
@@ -95,8 +95,8 @@ public final class Keys {
     }
 
     /** Rejects a key file whose permissions are too open. */
-    public static void refuseOpen(Path file) throws IOException {
-        String problem = SecretFile.flaw(file);
+    public static void checkPermissions(Path file) throws IOException {
+        String problem = SecretFile.permissionError(file);
         if (!problem.isEmpty()) {
             throw new Failure(Failure.MISUSE, "the key file " + problem);
         }

@@ -52,7 +52,7 @@ public final class KeysCommand extends ApiCommand {
         @Override
         public final Integer call() {
             KeysDocument keys = show(send(), KeysDocument.class, this::report);
-            return pending(keys, false).isEmpty() ? 0 : Failure.NO;
+            return pending(keys, false).isEmpty() ? 0 : Failure.NEGATIVE;
         }
 
         private void report(KeysDocument keys, PrintWriter out) {

@@ -4,7 +4,7 @@ import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.OutFile;
+import io.murmur.sidecar.cli.base.OutputFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -46,10 +46,10 @@ public final class TokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!Tokens.isName(name)) {
+        if (!Tokens.isValidName(name)) {
             throw new Failure(Failure.MISUSE, "NAME must be at most 64 letters, digits or any of . _ @ -");
         }
-        String token = Tokens.make(new SecureRandom());
+        String token = Tokens.generate(new SecureRandom());
         add(Tokens.line(name, role(), token));
         spec.commandLine()
                 .getErr()
@@ -78,7 +78,7 @@ public final class TokenCommand implements Callable<Integer> {
             String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
             Files.writeString(file, separator + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);
         } catch (FileSystemException e) {
-            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + OutFile.reason(e));
+            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + OutputFile.reason(e));
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
         }

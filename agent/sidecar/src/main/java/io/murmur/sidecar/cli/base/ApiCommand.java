@@ -89,7 +89,7 @@ public abstract class ApiCommand implements Callable<Integer> {
     }
 
     /** Prints a response, as JSON with {@code --json} and otherwise as text, and returns it parsed. */
-    public <T> T show(String response, Class<T> type, Shape<T> printer) {
+    public <T> T show(String response, Class<T> type, Printer<T> printer) {
         T document = Json.read(response, type);
         if (json) {
             out().println(response);
@@ -105,7 +105,7 @@ public abstract class ApiCommand implements Callable<Integer> {
     }
 
     /** Prints a document in human-readable form. */
-    public interface Shape<T> {
+    public interface Printer<T> {
         void print(T document, PrintWriter out);
     }
 }

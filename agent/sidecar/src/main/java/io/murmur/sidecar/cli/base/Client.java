@@ -206,7 +206,7 @@ public final class Client {
     private Failure failure(int status, byte[] body) {
         if (status == 401) {
             return new Failure(
-                    Failure.NO,
+                    Failure.NEGATIVE,
                     token.isEmpty()
                             ? "the API requires a token: set MURMUR_TOKEN or use --token-file"
                             : "the agent does not recognise this token");
@@ -215,7 +215,7 @@ public final class Client {
             Problem problem = Json.read(text(body), Problem.class);
             return new Failure(problem);
         } catch (IllegalArgumentException e) {
-            return new Failure(Failure.NO, "unexpected HTTP status " + status + "; is this a Murmur agent?");
+            return new Failure(Failure.NEGATIVE, "unexpected HTTP status " + status + "; is this a Murmur agent?");
         }
     }
 
@@ -223,7 +223,7 @@ public final class Client {
         return switch (cause) {
             case SocketTimeoutException _, ClosedChannelException _ -> // a Unix socket is closed on timeout
                 new Failure(Failure.UNREACHABLE, "timed out waiting for the agent at " + base);
-            case AccessDeniedException _ -> new Failure(Failure.NO, "permission denied: " + base);
+            case AccessDeniedException _ -> new Failure(Failure.NEGATIVE, "permission denied: " + base);
             case SSLException _ ->
                 new Failure(
                         Failure.UNREACHABLE,

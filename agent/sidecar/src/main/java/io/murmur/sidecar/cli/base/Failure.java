@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Aborts a command with a message and an exit code. */
 public final class Failure extends RuntimeException {
     /** The result is negative, or the agent rejected the request. */
-    public static final int NO = 1;
+    public static final int NEGATIVE = 1;
     /** The arguments or the configuration are invalid. */
     public static final int MISUSE = 2;
     /** The agent is unreachable, or the ledger has no quorum. */
@@ -34,7 +34,7 @@ public final class Failure extends RuntimeException {
                 Stream.of("no-quorum", "outcome-unknown")
                                 .anyMatch(kind -> type(kind).equals(problem.type()))
                         ? UNREACHABLE
-                        : NO,
+                        : NEGATIVE,
                 problem.title() + ": " + problem.detail(),
                 problem.type());
     }

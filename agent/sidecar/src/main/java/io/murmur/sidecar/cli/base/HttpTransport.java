@@ -47,7 +47,7 @@ final class HttpTransport implements ApiTransport {
     private HttpURLConnection open(Request request) throws IOException {
         URI address = URI.create(base + request.path());
         if (authorities.isEmpty() && "https".equalsIgnoreCase(address.getScheme())) {
-            TrustedCertificates.addThoseOfTheMachine();
+            TrustedCertificates.addSystemAuthorities();
         }
         if (address.getHost() == null
                 || !(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
@@ -74,7 +74,7 @@ final class HttpTransport implements ApiTransport {
 
     private static SSLSocketFactory trusting(Path authorities) {
         try {
-            return TrustedCertificates.in(authorities).getSocketFactory();
+            return TrustedCertificates.fromFile(authorities).getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
             throw new Failure(
                     Failure.MISUSE, "cannot load the CA certificates in " + authorities + ": " + e.getMessage());

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.config.text.ControlCharacters;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class Output extends PrintWriter {
 
     /** Prints a value and a line feed. Control characters are escaped only on a terminal. */
     public void printValue(byte[] value) {
-        String shown = Documents.forPeople(value);
+        String shown = Encodings.displayBytes(value);
         String escaped = ControlCharacters.escapeKeepingLayout(shown);
         emit((escaped.equals(shown) || terminal.getAsBoolean() ? escaped : shown).concat("\n"));
     }

@@ -12,7 +12,7 @@ public final class TagText {
     public static String of(@Nullable Map<String, String> tags) {
         return tags == null
                 ? ""
-                : Shown.line(tags.entrySet().stream()
+                : Display.line(tags.entrySet().stream()
                         .map(tag -> tag.getKey() + "=" + tag.getValue())
                         .collect(Collectors.joining(" ")));
     }

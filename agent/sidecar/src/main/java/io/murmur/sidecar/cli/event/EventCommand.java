@@ -5,7 +5,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.event.EventDocuments.EventDocument;
 import io.murmur.sidecar.http.Json;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class EventCommand extends ApiCommand {
     }
 
     private static String format(EventDocument event) {
-        return Shown.line(event.name() + " " + event.content()) + "  (from " + event.owner() + " after "
+        return Display.line(event.name() + " " + event.content()) + "  (from " + event.owner() + " after "
                 + event.delayMillis() + " ms)";
     }
 }

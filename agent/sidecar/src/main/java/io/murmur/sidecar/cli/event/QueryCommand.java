@@ -5,7 +5,7 @@ import io.murmur.sidecar.cli.base.AgentFilter;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,7 @@ public final class QueryCommand extends ApiCommand {
     public Integer call() {
         String path = "/v1/queries/" + Client.escaped(name) + "?within=" + Client.escaped(within) + filter.parameters();
         String response = client().post(path, text.getBytes(StandardCharsets.UTF_8), timeout());
-        return show(response, QueryDocument.class, QueryCommand::print).answered() == 0 ? Failure.NO : 0;
+        return show(response, QueryDocument.class, QueryCommand::print).answered() == 0 ? Failure.NEGATIVE : 0;
     }
 
     private Duration timeout() {
@@ -61,7 +61,7 @@ public final class QueryCommand extends ApiCommand {
     private static void print(QueryDocument query, PrintWriter out) {
         query.answers().forEach(reply -> {
             String agent = reply.agent() == null ? reply.id() : reply.agent();
-            out.println(agent + ": " + Shown.line(reply.content()).strip());
+            out.println(agent + ": " + Display.line(reply.content()).strip());
         });
         Integer asked = query.asked();
         out.println(query.answered() + (asked == null ? "" : " of " + asked) + " agents responded");

@@ -76,9 +76,9 @@ public final class ProofCommand extends ApiCommand {
         ProofCheck.Finding finding =
                 ProofCheck.check(scope.scope(), expectedKey(proof), proof.proof(), proof.entry(), trustedRoot(proof));
         if (!json()) {
-            out().println(finding.words());
+            out().println(finding.message());
         }
-        return finding.holds() ? 0 : Failure.NO;
+        return finding.holds() ? 0 : Failure.NEGATIVE;
     }
 
     /**
@@ -99,7 +99,7 @@ public final class ProofCommand extends ApiCommand {
         byte[] fullKey = fullKey(proof);
         OwnedName owned = OwnedName.read(fullKey);
         if (owned == null || !Arrays.equals(owned.name(), named)) {
-            throw new Failure(Failure.NO, "NOT PROVED: the agent returned a proof of another key");
+            throw new Failure(Failure.NEGATIVE, "NOT PROVED: the agent returned a proof of another key");
         }
         return fullKey;
     }
@@ -108,7 +108,7 @@ public final class ProofCommand extends ApiCommand {
         try {
             return Base64.getDecoder().decode(proof.keyBase64());
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.NO, "NOT PROVED: the key is not Base64");
+            throw new Failure(Failure.NEGATIVE, "NOT PROVED: the key is not Base64");
         }
     }
 

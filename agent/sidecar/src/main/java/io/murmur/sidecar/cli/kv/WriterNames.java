@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.kv;
 
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
@@ -54,7 +54,7 @@ final class WriterNames {
     /** Returns whether a name cannot be mistaken for an id, a list or {@code self}. */
     private static boolean isUnambiguous(String name) {
         return name.matches("[^\\s,]+")
-                && name.equals(Shown.line(name))
+                && name.equals(Display.line(name))
                 && !name.equals("self")
                 && !name.matches("\\p{XDigit}{16}|\\p{XDigit}{32}");
     }

@@ -35,7 +35,7 @@ final class AdminCommands {
         static int show(ApiCommand command) {
             LedgerStatusDocument status =
                     command.show(command.client().get("/v1/ledger-status"), LedgerStatusDocument.class, Status::print);
-            return status.troubles().isEmpty() ? 0 : Failure.NO;
+            return status.troubles().isEmpty() ? 0 : Failure.NEGATIVE;
         }
 
         private static void print(LedgerStatusDocument status, PrintWriter out) {
@@ -69,7 +69,7 @@ final class AdminCommands {
         public Integer call() {
             LockDocument lock =
                     show(client().get("/v1/locks/" + Client.escaped(name)), LockDocument.class, Holders::print);
-            return lock.holders().isEmpty() ? Failure.NO : 0;
+            return lock.holders().isEmpty() ? Failure.NEGATIVE : 0;
         }
 
         private static void print(LockDocument lock, PrintWriter out) {

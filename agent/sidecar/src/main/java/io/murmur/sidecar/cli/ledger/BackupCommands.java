@@ -8,7 +8,7 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.BackupDocuments.ErasedReplicaDocument;
@@ -102,7 +102,7 @@ final class BackupCommands {
             String path = PATH + "/" + started.restore();
             try {
                 if (!upload(client, path + "/rows").equals(backup)) {
-                    throw new Failure(Failure.NO, file + " changed during the restore");
+                    throw new Failure(Failure.NEGATIVE, file + " changed during the restore");
                 }
                 client.post(path + "/finish", new byte[0], STEP_TIMEOUT);
             } catch (Failure e) {
@@ -212,7 +212,7 @@ final class BackupCommands {
         private void recover(LedgerRecovery recovery) {
             if (!allowMissing && !recovery.missing().isEmpty()) {
                 throw new Failure(
-                        Failure.NO,
+                        Failure.NEGATIVE,
                         String.join("; ", recovery.missing())
                                 + ": pass more directories with --from, or give up those keys with --allow-missing");
             }
@@ -240,7 +240,7 @@ final class BackupCommands {
                 out.println("shard " + shard.shard() + ": " + shard.rows() + " keys and records from " + shard.source()
                         + " (usable copies: " + shard.copies() + ")");
                 out.println("  may be lost: writes after entry " + shard.index() + " of term " + shard.term()
-                        + "; this copy was last written at " + Shown.time(shard.writtenMillis()));
+                        + "; this copy was last written at " + Display.time(shard.writtenMillis()));
             }
             if (shard.completed() + shard.dropped() > 0) {
                 out.println("  open transactions: " + shard.completed() + " completed, " + shard.dropped()
@@ -268,7 +268,7 @@ final class BackupCommands {
                             "/v1/ledger-erasures?deadline=" + Client.escaped(wait), new byte[0], Duration.ofMinutes(2));
             if (!show(response, ErasureDocument.class, Erase::print).complete()) {
                 throw new Failure(
-                        Failure.NO, "not every replica has confirmed, so deleted values may still be on a disk");
+                        Failure.NEGATIVE, "not every replica has confirmed, so deleted values may still be on a disk");
             }
             return 0;
         }

@@ -7,7 +7,7 @@ import io.murmur.ledger.backup.BackupFrame;
 import io.murmur.ledger.backup.BackupReader;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -49,9 +49,9 @@ final class BackupFile {
         try (InputStream in = Files.newInputStream(file)) {
             return describe(BackupReader.read(in, rows));
         } catch (BackupReader.DamagedException e) {
-            throw new Failure(Failure.NO, file + " " + e.getMessage());
+            throw new Failure(Failure.NEGATIVE, file + " " + e.getMessage());
         } catch (LedgerException e) {
-            throw new Failure(Failure.NO, file + " is incomplete: " + e.getMessage());
+            throw new Failure(Failure.NEGATIVE, file + " is incomplete: " + e.getMessage());
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + why(e));
         }
@@ -101,7 +101,7 @@ final class BackupFile {
         return new Description(
                 origin.ledger(),
                 origin.shards(),
-                Shown.time(origin.epochMillis()),
+                Display.time(origin.epochMillis()),
                 summary.keys(),
                 summary.records(),
                 summary.counter(),

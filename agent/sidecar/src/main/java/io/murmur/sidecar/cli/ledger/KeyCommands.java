@@ -4,7 +4,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
-import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
@@ -228,7 +228,7 @@ final class KeyCommands {
     /** Formats a key as one human-readable line. */
     static String format(LedgerKeyDocument key) {
         if (key.value() != null || key.valueBase64() != null) {
-            return key.key() + " = " + Documents.forPeople(key.bytes());
+            return key.key() + " = " + Encodings.displayBytes(key.bytes());
         }
         return key.key() + (key.version() == 0 ? " is missing" : ", version " + key.version());
     }
@@ -238,7 +238,7 @@ final class KeyCommands {
     }
 
     /** Sends a transaction and prints its results. Fails if it is rejected. */
-    private static int transact(ApiCommand command, byte[] body, ApiCommand.Shape<List<LedgerKeyDocument>> printer) {
+    private static int transact(ApiCommand command, byte[] body, ApiCommand.Printer<List<LedgerKeyDocument>> printer) {
         TransactionResultDocument result = command.show(
                 command.client().post("/v1/ledger", body), TransactionResultDocument.class, (response, out) -> {
                     if (response.committed()) {
@@ -246,7 +246,7 @@ final class KeyCommands {
                     }
                 });
         if (!result.committed()) {
-            throw new Failure(Failure.NO, "nothing was changed: " + result.reason());
+            throw new Failure(Failure.NEGATIVE, "nothing was changed: " + result.reason());
         }
         return 0;
     }

@@ -112,7 +112,7 @@ final class LedgerWatchCommand extends ApiCommand {
 
     private void print(String event, String data) {
         if (event.equals("reset")) {
-            throw new Failure(Failure.NO, "changes were missed: list the keys again");
+            throw new Failure(Failure.NEGATIVE, "changes were missed: list the keys again");
         }
         if (event.equals("unavailable")) {
             throw cutOff(Json.read(data, ResetDocument.class).reason());

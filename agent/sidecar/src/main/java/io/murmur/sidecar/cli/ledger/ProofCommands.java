@@ -99,8 +99,8 @@ final class ProofCommands {
                 out.println(
                         "ledger " + proof.ledger() + ", shard " + proof.shard() + " at position " + proof.position());
             }
-            out.println(finding.words());
-            return finding.holds() ? 0 : Failure.NO;
+            out.println(finding.message());
+            return finding.holds() ? 0 : Failure.NEGATIVE;
         }
 
         private static LedgerProofDocument requireComplete(LedgerProofDocument proof) {

@@ -61,7 +61,7 @@ public final class ChooseCommand extends ApiCommand {
         String path = "/v1/choose?count=" + count + parameter("by", by) + parameter("spread", spread)
                 + parameter("task", task) + filter.parameters();
         ChosenAgentsDocument choice = show(client().get(path), ChosenAgentsDocument.class, ChooseCommand::print);
-        return choice.agents().size() < count ? Failure.NO : 0;
+        return choice.agents().size() < count ? Failure.NEGATIVE : 0;
     }
 
     private static String parameter(String name, @Nullable String value) {

@@ -6,7 +6,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.base.TagText;
 import io.murmur.sidecar.http.Json;
@@ -63,10 +63,10 @@ public final class ServiceCommand extends ApiCommand {
         for (InstanceDocument instance : service.instances()) {
             table.row(
                     endpoint(instance),
-                    Shown.line(instance.agentName()),
-                    Shown.line(instance.zone()),
+                    Display.line(instance.agentName()),
+                    Display.line(instance.zone()),
                     instance.id(),
-                    instance.healthy() ? "good" : Shown.line(String.valueOf(instance.reason())),
+                    instance.healthy() ? "good" : Display.line(String.valueOf(instance.reason())),
                     TagText.of(instance.tags()));
         }
         table.print(out);
@@ -178,7 +178,7 @@ public final class ServiceCommand extends ApiCommand {
             }
             String path = "/v1/services/" + Client.escaped(service.name);
             String response = client().put(path, Json.bytes(registration()), Map.of());
-            return show(response, InstanceDocument.class, this::print).healthy() ? 0 : Failure.NO;
+            return show(response, InstanceDocument.class, this::print).healthy() ? 0 : Failure.NEGATIVE;
         }
 
         private void print(InstanceDocument instance, PrintWriter out) {
@@ -250,10 +250,10 @@ public final class ServiceCommand extends ApiCommand {
             boolean none =
                     Json.read(response, InstancesDocument.class).instances().isEmpty();
             if (none && !json()) {
-                throw new Failure(Failure.NO, "no healthy instance found; `murmur service` lists all services");
+                throw new Failure(Failure.NEGATIVE, "no healthy instance found; `murmur service` lists all services");
             }
             show(response, InstancesDocument.class, ServiceCommand::printInstances);
-            return none ? Failure.NO : 0;
+            return none ? Failure.NEGATIVE : 0;
         }
     }
 

@@ -43,12 +43,12 @@ public final class ForgetCommand extends ApiCommand {
                 found.stream().filter(member -> member.status().equals(DEAD)).toList();
         if (found.isEmpty()) {
             throw new Failure(
-                    Failure.NO, "no member has the name, id or address " + selector + "; see `murmur members`");
+                    Failure.NEGATIVE, "no member has the name, id or address " + selector + "; see `murmur members`");
         }
         if (dead.size() > 1) {
             List<String> ids = dead.stream().map(MemberDocument::id).toList();
             throw new Failure(
-                    Failure.NO,
+                    Failure.NEGATIVE,
                     "several dead members match " + selector + "; specify one by id: " + String.join(", ", ids));
         }
         return dead.isEmpty() ? found.getFirst() : dead.getFirst();

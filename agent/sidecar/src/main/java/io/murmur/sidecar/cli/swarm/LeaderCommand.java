@@ -28,7 +28,7 @@ public final class LeaderCommand extends ApiCommand {
             follow();
             return 0;
         }
-        return print(client().get("/v1/leader")).leader() == null ? Failure.NO : 0;
+        return print(client().get("/v1/leader")).leader() == null ? Failure.NEGATIVE : 0;
     }
 
     private void follow() throws IOException {

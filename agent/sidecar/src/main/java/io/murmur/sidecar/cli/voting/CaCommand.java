@@ -61,7 +61,7 @@ public final class CaCommand implements Runnable {
                 SwarmFile.AUTHORITY.create(publicKey, key.publicKey());
             } catch (FileAlreadyExistsException e) {
                 throw new Failure(
-                        Failure.NO,
+                        Failure.NEGATIVE,
                         e.getFile()
                                 + " already exists and is left unchanged. For a second authority, choose another directory"
                                 + " with --out");

@@ -4,7 +4,7 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.OutFile;
+import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
@@ -52,11 +52,11 @@ public final class DecisionsCommand extends ApiCommand {
         QuestionDocument question =
                 show(client().get(path, timeout()), QuestionDocument.class, DecisionsCommand::print);
         if (question.status().equals("open")) {
-            return Failure.NO;
+            return Failure.NEGATIVE;
         }
         if (out != null) {
             String response = client().get("/v1/decisions/" + question.id() + "/certificate");
-            OutFile.write(out, Json.read(response, CertificateDocument.class).certificate());
+            OutputFile.write(out, Json.read(response, CertificateDocument.class).certificate());
         }
         return 0;
     }

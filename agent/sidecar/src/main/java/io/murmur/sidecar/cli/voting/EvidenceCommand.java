@@ -2,7 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.OutFile;
+import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class EvidenceCommand extends ApiCommand {
         if (out == null) {
             show(response, EvidenceDocument.class, (_, to) -> to.print(text));
         } else {
-            OutFile.write(out, text);
+            OutputFile.write(out, text);
         }
         return 0;
     }

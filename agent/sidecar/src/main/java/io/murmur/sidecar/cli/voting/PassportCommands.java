@@ -3,11 +3,11 @@ package io.murmur.sidecar.cli.voting;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.authority.Authority;
-import io.murmur.sidecar.authority.Request;
+import io.murmur.sidecar.authority.PassportRequest;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +73,7 @@ final class PassportCommands {
          * @param previous the passport in that file, or null
          */
         private record Application(
-                Request request,
+                PassportRequest request,
                 Path passportFile,
                 @Nullable Passport previous) {}
 
@@ -88,16 +88,16 @@ final class PassportCommands {
             }
             Table table = new Table("AGENT", "ID", "PRINCIPAL", "WEIGHT", "UNTIL", "PASSPORT");
             for (Application application : all) {
-                Request request = application.request;
+                PassportRequest request = application.request;
                 Passport passport = authority.issue(
                         request, principal(application), weight(application.previous), Duration.ofDays(days));
                 SwarmFile.PASSPORT.replace(application.passportFile, passport);
                 table.row(
-                        Shown.line(passport.name()),
-                        Shown.id(passport.key()),
-                        Shown.line(passport.principal()),
+                        Display.line(passport.name()),
+                        Display.id(passport.key()),
+                        Display.line(passport.principal()),
                         passport.votes() ? Integer.toString(passport.weight()) : "no vote",
-                        Shown.time(passport.untilMillis()),
+                        Display.time(passport.untilMillis()),
                         application.passportFile.toString());
             }
             table.print(out());
@@ -148,16 +148,16 @@ final class PassportCommands {
         }
 
         private static Application read(Path file) throws SwarmFileException {
-            Request request = SwarmFile.REQUEST.read(file);
+            PassportRequest request = SwarmFile.REQUEST.read(file);
             if (!request.hasValidSignature(new Hasher())) {
-                throw new Failure(Failure.NO, file + " is forged: the agent with this key did not sign it");
+                throw new Failure(Failure.NEGATIVE, file + " is forged: the agent with this key did not sign it");
             }
             Path passportFile = file.resolveSibling(
                     file.getFileName().toString().replaceFirst("\\.request(\\.txt)?$", "") + ".passport");
             Passport previous = Files.exists(passportFile) ? SwarmFile.PASSPORT.read(passportFile) : null;
             if (previous != null && !previous.key().equals(request.key())) {
                 throw new Failure(
-                        Failure.NO,
+                        Failure.NEGATIVE,
                         passportFile + " is the passport of another agent and is left unchanged. Move it, or rename "
                                 + file);
             }
@@ -183,8 +183,8 @@ final class PassportCommands {
             for (Path file : files) {
                 Passport passport = SwarmFile.PASSPORT.read(file);
                 // An expired passport can be revoked too, because a voter keeps its vote after expiry.
-                if (authority.check(passport) == Passport.Flaw.FOREIGN) {
-                    throw new Failure(Failure.NO, file + " is not signed by this authority");
+                if (authority.check(passport) == Passport.ValidationError.FOREIGN) {
+                    throw new Failure(Failure.NEGATIVE, file + " is not signed by this authority");
                 }
                 passports.put(revocationFile(file), passport);
             }
@@ -193,9 +193,9 @@ final class PassportCommands {
                 Passport passport = each.getValue();
                 SwarmFile.REVOCATION.replace(each.getKey(), authority.revoke(passport));
                 table.row(
-                        Shown.line(passport.name()),
-                        Shown.id(passport.key()),
-                        Shown.line(passport.principal()),
+                        Display.line(passport.name()),
+                        Display.id(passport.key()),
+                        Display.line(passport.principal()),
                         each.getKey().toString());
             }
             table.print(out());

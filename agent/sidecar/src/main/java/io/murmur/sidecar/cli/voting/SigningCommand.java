@@ -43,7 +43,7 @@ abstract class SigningCommand implements Callable<Integer> {
                     Failure.MISUSE,
                     "there is no key " + file + ": specify it with --key, or create one with: murmur ca init");
         }
-        Keys.refuseOpen(file);
+        Keys.checkPermissions(file);
         return new Authority(SwarmFile.AUTHORITY_KEY.read(file), InstantSource.system(), new SecureRandom());
     }
 }

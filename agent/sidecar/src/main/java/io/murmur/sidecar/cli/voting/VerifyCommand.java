@@ -4,10 +4,10 @@ import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.RejectionReason;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
-import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.EquivocationProof;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.SwarmFile;
@@ -77,7 +77,7 @@ public final class VerifyCommand implements Callable<Integer> {
         } else {
             verdict.print(out);
         }
-        return verdict.accepted() ? 0 : Failure.NO;
+        return verdict.accepted() ? 0 : Failure.NEGATIVE;
     }
 
     private VerifyResult verdict(Bytes trusted, Map<Bytes, String> names) throws SwarmFileException {
@@ -90,16 +90,16 @@ public final class VerifyCommand implements Callable<Integer> {
             encoded = SwarmFile.CERTIFICATE.bytes(file);
         } catch (SwarmFileException e) {
             if (e.isDamaged()) {
-                return VerifyResult.rejected(Refusal.UNREADABLE, String.valueOf(e.getMessage()));
+                return VerifyResult.rejected(RejectionReason.UNREADABLE, String.valueOf(e.getMessage()));
             }
             throw e;
         }
         return switch (new CertificateCheck(signatures, new Hasher()).check(encoded, trusted)) {
-            case Finding.Accepted accepted
+            case Verification.Accepted accepted
             when current != null && !CertificateCheck.isByPresentVoters(accepted.decision(), current) ->
-                VerifyResult.rejected(Refusal.FORMER_VOTERS, explain(Refusal.FORMER_VOTERS));
-            case Finding.Accepted accepted -> VerifyResult.accepted(accepted, names);
-            case Finding.Refused(Refusal why) -> VerifyResult.rejected(why, explain(why));
+                VerifyResult.rejected(RejectionReason.FORMER_VOTERS, explain(RejectionReason.FORMER_VOTERS));
+            case Verification.Accepted accepted -> VerifyResult.accepted(accepted, names);
+            case Verification.Rejected(RejectionReason why) -> VerifyResult.rejected(why, explain(why));
         };
     }
 
@@ -107,18 +107,18 @@ public final class VerifyCommand implements Callable<Integer> {
         EpochTrail trail = SwarmFile.FOUNDING.matches(given)
                 ? new EpochTrail(SwarmFile.FOUNDING.read(given), List.of())
                 : SwarmFile.VOTERS.read(given);
-        if (new CertificateCheck(signatures, new Hasher()).refusal(trail, trusted) != null) {
+        if (new CertificateCheck(signatures, new Hasher()).verify(trail, trusted) != null) {
             throw new Failure(Failure.MISUSE, given + " does not contain voters of this authority");
         }
         return trail.end();
     }
 
-    private VerifyResult verdict(ProvenLie lie, Bytes trusted, Map<Bytes, String> names) {
-        Refusal why = lie.refusal(trusted, signatures, new Hasher());
+    private VerifyResult verdict(EquivocationProof lie, Bytes trusted, Map<Bytes, String> names) {
+        RejectionReason why = lie.verify(trusted, signatures, new Hasher());
         return why == null ? VerifyResult.accepted(lie, names) : VerifyResult.rejected(why, explain(why));
     }
 
-    private static String explain(Refusal why) {
+    private static String explain(RejectionReason why) {
         return switch (why) {
             case UNREADABLE -> "it is damaged, or has an unsupported format version";
             case OTHER_AUTHORITY -> "this authority did not sign its voters";
@@ -139,8 +139,8 @@ public final class VerifyCommand implements Callable<Integer> {
             Passport passport = SwarmFile.PASSPORT.read(each);
             // An expired passport still identifies the key's owner.
             long issuedMillis = passport.fromMillis();
-            if (passport.flaw(trusted, issuedMillis, signatures, new Hasher()) != null) {
-                throw new Failure(Failure.NO, each + " is not signed by this authority");
+            if (passport.validate(trusted, issuedMillis, signatures, new Hasher()) != null) {
+                throw new Failure(Failure.NEGATIVE, each + " is not signed by this authority");
             }
             names.put(passport.key(), passport.name());
         }

@@ -6,12 +6,12 @@ import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
-import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.RejectionReason;
+import io.murmur.hierarchical.voting.proof.EquivocationProof;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.PrintWriter;
 import java.util.List;
@@ -74,19 +74,19 @@ record VerifyResult(
             @Nullable String answer,
             boolean signed) {}
 
-    static VerifyResult rejected(Refusal why, String message) {
+    static VerifyResult rejected(RejectionReason why, String message) {
         return new VerifyResult(false, why.name().toLowerCase(Locale.ROOT), message, null, null);
     }
 
-    static VerifyResult accepted(ProvenLie found, Map<Bytes, String> names) {
+    static VerifyResult accepted(EquivocationProof found, Map<Bytes, String> names) {
         Liar liar = new Liar(
-                Shown.id(found.key()),
+                Display.id(found.key()),
                 names.get(found.key()),
-                found.evidence().lie().name().toLowerCase(Locale.ROOT));
+                found.evidence().kind().name().toLowerCase(Locale.ROOT));
         return new VerifyResult(true, null, null, null, liar);
     }
 
-    static VerifyResult accepted(Finding.Accepted found, Map<Bytes, String> names) {
+    static VerifyResult accepted(Verification.Accepted found, Map<Bytes, String> names) {
         Epoch epoch = found.decision().trail().end();
         Question question = found.question();
         QuestionResult result = found.result();
@@ -97,7 +97,7 @@ record VerifyResult(
                 .mapToObj(number -> {
                     EpochVoter voter = epoch.voters().get(number);
                     return new Voter(
-                            Shown.id(voter.key()),
+                            Display.id(voter.key()),
                             names.get(voter.key()),
                             voter.weight(),
                             choice(question, result.answer(number)),
@@ -114,7 +114,7 @@ record VerifyResult(
                         question.text(),
                         result.outcome().name().toLowerCase(Locale.ROOT),
                         choice(question, result.choice()),
-                        Shown.time(found.decision().certificate().block().millis()),
+                        Display.time(found.decision().certificate().block().millis()),
                         all.quorum(),
                         all.total(),
                         voters),
@@ -128,7 +128,7 @@ record VerifyResult(
     /** Prints the human-readable form. */
     void print(PrintWriter out) {
         if (liar != null) {
-            String name = liar.name == null ? liar.id : Shown.line(liar.name) + " (" + liar.id + ")";
+            String name = liar.name == null ? liar.id : Display.line(liar.name) + " (" + liar.id + ")";
             out.println(
                     "verified: voter " + name + " lied. It signed two " + liar.lie + " where an honest one signs one");
             return;
@@ -138,17 +138,17 @@ record VerifyResult(
             return;
         }
         out.println("verified: the voters agreed on this");
-        out.println("question  " + Shown.line(decision.question));
+        out.println("question  " + Display.line(decision.question));
         out.println("result    " + result(decision));
         out.println("time      " + decision.time);
         out.println("quorum    " + decision.quorum + " of a weight of " + decision.weight);
         Table table = new Table("VOTER", "ID", "WEIGHT", "ANSWER", "SIGNED");
         for (Voter voter : decision.voters) {
             table.row(
-                    voter.name == null ? "-" : Shown.line(voter.name),
+                    voter.name == null ? "-" : Display.line(voter.name),
                     voter.id,
                     Integer.toString(voter.weight),
-                    voter.answer == null ? "-" : Shown.line(voter.answer),
+                    voter.answer == null ? "-" : Display.line(voter.answer),
                     voter.signed ? "yes" : "-");
         }
         table.print(out);

@@ -11,7 +11,7 @@ import io.murmur.sidecar.authority.Authority;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -64,11 +64,11 @@ final class VoterSetCommands {
             Authority authority = authority();
             List<Passport> voters = voters(authority);
             if (voters.isEmpty()) {
-                throw new Failure(Failure.NO, "none of these agents may vote: issue their passports with --voter");
+                throw new Failure(Failure.NEGATIVE, "none of these agents may vote: issue their passports with --voter");
             }
             if (voters.size() > Epoch.VOTERS_MAX) {
                 throw new Failure(
-                        Failure.NO,
+                        Failure.NEGATIVE,
                         "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
             }
             Path file = outFile != null ? outFile : Path.of(current == null ? "founding.epoch" : "next.epoch");
@@ -78,7 +78,7 @@ final class VoterSetCommands {
                 SwarmFile.FOUNDING.create(file, founding);
             } catch (FileAlreadyExistsException e) {
                 throw new Failure(
-                        Failure.NO,
+                        Failure.NEGATIVE,
                         file
                                 + " already exists and is left unchanged: a swarm founded twice could decide a question twice");
             }
@@ -89,11 +89,11 @@ final class VoterSetCommands {
         private static Epoch readPrevious(Authority authority, Path file) throws SwarmFileException {
             SignedEpoch previous = SwarmFile.FOUNDING.read(file);
             if (!authority.hasSigned(previous)) {
-                throw new Failure(Failure.NO, file + " is not signed by this authority");
+                throw new Failure(Failure.NEGATIVE, file + " is not signed by this authority");
             }
             if (previous.epoch().changes() > 0) {
                 throw new Failure(
-                        Failure.NO, file + " is a checkpoint: pass the file that appointed the current voters");
+                        Failure.NEGATIVE, file + " is a checkpoint: pass the file that appointed the current voters");
             }
             return previous.epoch();
         }
@@ -111,16 +111,16 @@ final class VoterSetCommands {
                                 passport,
                                 (one, other) -> one.fromMillis() >= other.fromMillis() ? one : other);
                     }
-                    case FOREIGN -> throw new Failure(Failure.NO, each + " is not signed by this authority");
+                    case FOREIGN -> throw new Failure(Failure.NEGATIVE, each + " is not signed by this authority");
                     case EARLY ->
                         throw new Failure(
-                                Failure.NO,
-                                each + " is not valid before " + Shown.time(passport.fromMillis())
+                                Failure.NEGATIVE,
+                                each + " is not valid before " + Display.time(passport.fromMillis())
                                         + ": check this machine's clock");
                     case EXPIRED ->
                         throw new Failure(
-                                Failure.NO,
-                                each + " expired at " + Shown.time(passport.untilMillis())
+                                Failure.NEGATIVE,
+                                each + " expired at " + Display.time(passport.untilMillis())
                                         + ": issue a new one with: murmur ca issue");
                 }
             }
@@ -133,7 +133,7 @@ final class VoterSetCommands {
             if (Files.exists(revocation)
                     && SwarmFile.REVOCATION.read(revocation).covers(passport)) {
                 throw new Failure(
-                        Failure.NO,
+                        Failure.NEGATIVE,
                         file + " is revoked by " + revocation
                                 + ": leave it out, or issue a new one with: murmur ca issue");
             }
@@ -143,14 +143,14 @@ final class VoterSetCommands {
             Table table = new Table("VOTER", "ID", "PRINCIPAL", "STAKE", "WEIGHT");
             VoterSet all = epoch.voterSet();
             voters.forEach(voter -> table.row(
-                    Shown.line(voter.name()),
-                    Shown.id(voter.key()),
-                    Shown.line(voter.principal()),
+                    Display.line(voter.name()),
+                    Display.id(voter.key()),
+                    Display.line(voter.principal()),
                     Integer.toString(voter.weight()),
                     Integer.toString(all.weight(epoch.voter(voter.key())))));
             table.print(out());
             out().println("a decision needs " + all.quorum() + " of the weight of " + all.total() + "; "
-                    + tolerance(epoch.failuresBorne()));
+                    + tolerance(epoch.failuresTolerated()));
             out().println("next, at any one agent: murmur found " + file);
         }
 
@@ -183,11 +183,11 @@ final class VoterSetCommands {
             Authority authority = authority();
             EpochTrail trail = SwarmFile.VOTERS.read(file);
             if (!authority.isAnchorOf(trail)) {
-                throw new Failure(Failure.NO, file + " does not descend from voters that this authority signed");
+                throw new Failure(Failure.NEGATIVE, file + " does not descend from voters that this authority signed");
             }
             SwarmFile.FOUNDING.replace(outFile, authority.sign(trail.end()));
             out().println("confirmed: the voters and weights since "
-                    + Shown.time(trail.end().millis()));
+                    + Display.time(trail.end().millis()));
             out().println("next, at any one agent: murmur found " + outFile);
             return 0;
         }

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.OutFile;
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.OutputFile;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
@@ -29,7 +29,7 @@ public final class VotersCommand extends ApiCommand {
     public Integer call() {
         show(client().get("/v1/voters"), VotersDocument.class, VotersCommand::print);
         if (out != null) {
-            OutFile.write(
+            OutputFile.write(
                     out,
                     Json.read(client().get("/v1/epoch"), TrailDocument.class).voters());
         }
@@ -63,7 +63,7 @@ public final class VotersCommand extends ApiCommand {
             Table history = new Table("TIME", "VOTER", "ID", "WHAT", "STAKE");
             for (VoterChangeDocument change : known.history()) {
                 history.row(
-                        Shown.time(change.millis()),
+                        Display.time(change.millis()),
                         name(change.name()),
                         change.id(),
                         change.change(),
@@ -79,7 +79,7 @@ public final class VotersCommand extends ApiCommand {
     }
 
     private static String name(@Nullable String name) {
-        return name == null ? "-" : Shown.line(name);
+        return name == null ? "-" : Display.line(name);
     }
 
     private static String stake(double stake) {
@@ -88,6 +88,6 @@ public final class VotersCommand extends ApiCommand {
 
     private static String vote(VoterDocument voter) {
         Long backMillis = voter.backMillis();
-        return voter.revoked() ? "revoked" : backMillis == null ? "yes" : "from " + Shown.time(backMillis);
+        return voter.revoked() ? "revoked" : backMillis == null ? "yes" : "from " + Display.time(backMillis);
     }
 }

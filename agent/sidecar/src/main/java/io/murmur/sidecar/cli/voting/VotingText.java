@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import java.util.List;
@@ -22,13 +22,13 @@ final class VotingText {
     }
 
     static String text(QuestionDocument question) {
-        String text = question.text() == null ? "(gone)" : Shown.line(question.text());
+        String text = question.text() == null ? "(gone)" : Display.line(question.text());
         return text.length() <= TEXT_SHOWN_MAX ? text : text.substring(0, TEXT_SHOWN_MAX - 1) + "…";
     }
 
     static String weights(QuestionDocument question) {
         return question.choices().stream()
-                .map(choice -> Shown.line(choice.name()) + " " + choice.weight())
+                .map(choice -> Display.line(choice.name()) + " " + choice.weight())
                 .collect(Collectors.joining(", "));
     }
 
@@ -38,7 +38,7 @@ final class VotingText {
 
     /** Returns the name of a winning choice, quoted if it could be mistaken for a status. */
     static String choice(String name) {
-        String shown = Shown.line(name);
+        String shown = Display.line(name);
         String word = shown.strip().toLowerCase(Locale.ROOT);
         return STATUSES.contains(word) || word.startsWith("none:") ? "the choice \"" + shown + "\"" : shown;
     }

@@ -38,7 +38,7 @@ class KeysTest {
     @ValueSource(strings = {"rw-r--r--", "rw--w----", "rw-----w-", "rw-rw-rw-", "rw------x"})
     void rejectsAKeyFileOpenToOthersAndSuggestsChmod(String permissions) throws IOException {
         Path file = file("it's swarm.key", permissions);
-        Failure failure = assertThrows(Failure.class, () -> Keys.refuseOpen(file));
+        Failure failure = assertThrows(Failure.class, () -> Keys.checkPermissions(file));
         assertEquals(Failure.MISUSE, failure.code());
         String message = String.valueOf(failure.getMessage());
         assertTrue(message.endsWith("chmod 600 '" + directory + "/it'\\''s swarm.key'"), message);
@@ -48,7 +48,7 @@ class KeysTest {
     @ValueSource(strings = {"rw-------", "r--------", "r--r-----", "rwxr-x---"})
     void acceptsAKeyFileReadableByOwnerAndGroup(String permissions) throws IOException {
         Path file = file("swarm.key", permissions);
-        assertDoesNotThrow(() -> Keys.refuseOpen(file));
+        assertDoesNotThrow(() -> Keys.checkPermissions(file));
     }
 
     @Test

@@ -25,7 +25,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.Authority;
-import io.murmur.sidecar.authority.Request;
+import io.murmur.sidecar.authority.PassportRequest;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.cli.base.Failure;
@@ -94,7 +94,7 @@ class AuthorityCommandsTest {
     void createAuthorityAndRequests() throws IOException {
         assertEquals(0, run("ca", "init", "--out", folder.toString()), output);
         for (int agent = 0; agent < agents.size(); agent++) {
-            Request.of(agents.get(agent), "agent-" + agent).write(folder);
+            PassportRequest.of(agents.get(agent), "agent-" + agent).write(folder);
         }
     }
 
@@ -186,12 +186,12 @@ class AuthorityCommandsTest {
         decide("v2.certificate");
         Path other = folder.resolve("other");
         assertEquals(0, run("ca", "init", "--out", other.toString()));
-        assertEquals(Failure.NO, run("verify", file("v2.certificate"), "--authority", file("other/authority.pub")));
+        assertEquals(Failure.NEGATIVE, run("verify", file("v2.certificate"), "--authority", file("other/authority.pub")));
         assertEquals("REFUSED: this authority did not sign its voters\n", output);
 
         String text = Files.readString(folder.resolve("v2.certificate"));
         Path cut = Files.writeString(folder.resolve("cut.certificate"), text.substring(0, text.length() / 2));
-        assertEquals(Failure.NO, run("verify", cut.toString(), "--authority", file("authority.pub"), "--json"));
+        assertEquals(Failure.NEGATIVE, run("verify", cut.toString(), "--authority", file("authority.pub"), "--json"));
         assertEquals(
                 "unreadable", new ObjectMapper().readTree(output).get("reason").asText());
 
@@ -206,9 +206,9 @@ class AuthorityCommandsTest {
         Path secret = folder.resolve("authority.key");
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)));
         byte[] bytes = Files.readAllBytes(secret);
-        assertEquals(Failure.NO, run("ca", "init", "--out", folder.toString()));
+        assertEquals(Failure.NEGATIVE, run("ca", "init", "--out", folder.toString()));
         Files.delete(folder.resolve("authority.pub"));
-        assertEquals(Failure.NO, run("ca", "init", "--out", folder.toString()));
+        assertEquals(Failure.NEGATIVE, run("ca", "init", "--out", folder.toString()));
         assertArrayEquals(bytes, Files.readAllBytes(secret));
         assertFalse(Files.exists(folder.resolve("authority.pub")), "a key that does not fit the secret");
     }
@@ -217,15 +217,15 @@ class AuthorityCommandsTest {
     void aSwarmIsFoundedOnce() throws IOException {
         found();
         byte[] founding = Files.readAllBytes(folder.resolve("founding.epoch"));
-        assertEquals(Failure.NO, ca("found", files(".passport"), "--out", file("founding.epoch")));
+        assertEquals(Failure.NEGATIVE, ca("found", files(".passport"), "--out", file("founding.epoch")));
         assertArrayEquals(founding, Files.readAllBytes(folder.resolve("founding.epoch")));
     }
 
     @Test
     void aRequestWithAnotherAgentsKeyIsRejected() throws IOException {
-        Request honest = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
-        new Request(honest.key(), "mallory", honest.signature()).write(folder);
-        assertEquals(Failure.NO, ca("issue", files(".request")));
+        PassportRequest honest = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
+        new PassportRequest(honest.key(), "mallory", honest.signature()).write(folder);
+        assertEquals(Failure.NEGATIVE, ca("issue", files(".request")));
         assertTrue(output.contains("mallory.request is forged"), output);
         assertEquals(List.of(), files(".passport"), "nothing is half done");
     }
@@ -234,8 +234,8 @@ class AuthorityCommandsTest {
     void aPassportIsNotReplacedByThatOfAnotherAgent() throws IOException {
         assertEquals(0, ca("issue", List.of(file("agent-1.request"))));
         assertEquals(0, ca("issue", List.of(file("agent-1.request"))), "a new one for the same agent");
-        Request.of(agents.get(2), "agent-1").write(folder);
-        assertEquals(Failure.NO, ca("issue", List.of(file("agent-1.request"))));
+        PassportRequest.of(agents.get(2), "agent-1").write(folder);
+        assertEquals(Failure.NEGATIVE, ca("issue", List.of(file("agent-1.request"))));
         assertTrue(output.contains("is the passport of another agent"), output);
     }
 
@@ -251,7 +251,7 @@ class AuthorityCommandsTest {
                 output);
         Revocation revocation = SwarmFile.REVOCATION.read(folder.resolve("agent-1.revocation"));
         Bytes authority = SwarmFile.AUTHORITY.read(folder.resolve("authority.pub"));
-        assertTrue(revocation.isBy(authority, new VoteSignatures(), hasher));
+        assertTrue(revocation.isSignedBy(authority, new VoteSignatures(), hasher));
         assertTrue(revocation.covers(first));
         assertTrue(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-1.passport"))));
         assertFalse(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-2.passport"))));
@@ -260,10 +260,10 @@ class AuthorityCommandsTest {
     @Test
     void onlyPassportsOfThisAuthorityAreRevoked() throws IOException {
         Authority other = new Authority(agents.getFirst(), InstantSource.system(), random);
-        Request request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
+        PassportRequest request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
         SwarmFile.PASSPORT.create(folder.resolve("foreign"), other.issue(request, "ann", 1, Duration.ofDays(30)));
         assertEquals(0, ca("issue", List.of(file("agent-2.request"))), output);
-        assertEquals(Failure.NO, ca("revoke", List.of(file("agent-2.passport"), file("foreign"))));
+        assertEquals(Failure.NEGATIVE, ca("revoke", List.of(file("agent-2.passport"), file("foreign"))));
         assertTrue(output.contains("foreign is not signed by this authority"), output);
         assertEquals(List.of(), files(".revocation"), "nothing is half done");
     }
@@ -284,27 +284,27 @@ class AuthorityCommandsTest {
     void foundRejectsARevokedPassport() throws IOException {
         assertEquals(0, ca("issue", files(".request"), "--voter"), output);
         assertEquals(0, ca("revoke", List.of(file("agent-1.passport"))), output);
-        assertEquals(Failure.NO, ca("found", files(".passport"), "--out", file("founding.epoch")));
+        assertEquals(Failure.NEGATIVE, ca("found", files(".passport"), "--out", file("founding.epoch")));
         assertTrue(output.contains("agent-1.passport is revoked by"), output);
     }
 
     @Test
     void onlyValidPassportsOfThisAuthorityFoundASwarm() throws IOException {
         OwnerKey key = SwarmFile.AUTHORITY_KEY.read(folder.resolve("authority.key"));
-        Request request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
+        PassportRequest request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
         Instant longAgo = Instant.parse("2020-01-01T00:00:00Z");
         Authority past = new Authority(key, InstantSource.fixed(longAgo), random);
         SwarmFile.PASSPORT.create(folder.resolve("old"), past.issue(request, "ann", 1, Duration.ofDays(30)));
-        assertEquals(Failure.NO, ca("found", List.of(file("old"))));
+        assertEquals(Failure.NEGATIVE, ca("found", List.of(file("old"))));
         assertTrue(output.contains("old expired at 2020-01-31T00:00:00Z"), output);
 
         Authority other = new Authority(agents.getFirst(), InstantSource.system(), random);
         SwarmFile.PASSPORT.create(folder.resolve("foreign"), other.issue(request, "ann", 1, Duration.ofDays(30)));
-        assertEquals(Failure.NO, ca("found", List.of(file("foreign"))));
+        assertEquals(Failure.NEGATIVE, ca("found", List.of(file("foreign"))));
         assertTrue(output.contains("foreign is not signed by this authority"), output);
 
         assertEquals(0, ca("issue", List.of(file("agent-1.request"))));
-        assertEquals(Failure.NO, ca("found", List.of(file("agent-1.passport"))), "it has no vote");
+        assertEquals(Failure.NEGATIVE, ca("found", List.of(file("agent-1.passport"))), "it has no vote");
         assertFalse(Files.exists(Path.of("founding.epoch")));
     }
 }

@@ -1,0 +1,70 @@
+package io.murmur.protocol.wire;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+
+/**
+ * Classifies a datagram without parsing it. An overloaded receiver must handle probes before entries, or it would be
+ * declared dead. Everything else stays in order, because a late response to a digest is the sender's back-pressure
+ * signal.
+ */
+public final class DatagramPeek {
+    private static final int CLAIM_BYTES = 3 * Long.BYTES + Address.BYTES + 1;
+
+    private final byte[] bytes;
+    private final int end;
+
+    private DatagramPeek(byte[] bytes, int end) {
+        this.bytes = bytes;
+        this.end = end;
+    }
+
+    /** Returns whether a datagram has a probe message and no entries. The result for malformed input is arbitrary. */
+    public static boolean isProbe(byte[] bytes, int offset, int length) {
+        return new DatagramPeek(bytes, offset + length).findsProbe(offset + DatagramLayout.HEADER_BYTES);
+    }
+
+    private boolean findsProbe(int first) {
+        boolean found = false;
+        for (int at = first; at < end; ) {
+            int kind = bytes[at] & 0xFF;
+            found |= kind >= DatagramLayout.PING && kind <= DatagramLayout.PING_REQUEST;
+            int fields = fields(kind, at + 1);
+            if (fields < 0) {
+                return false;
+            }
+            at += 1 + fields;
+        }
+        return found;
+    }
+
+    /** Returns the length of a message's fields; negative if it carries a payload or its kind is unknown. */
+    private int fields(int kind, int at) {
+        return switch (kind) {
+            case DatagramLayout.DIGEST,
+                    DatagramLayout.SAME,
+                    DatagramLayout.DIFFERS,
+                    DatagramLayout.ACK,
+                    DatagramLayout.NACK -> Integer.BYTES;
+            case DatagramLayout.PING, DatagramLayout.WANT -> Integer.BYTES + Long.BYTES;
+            case DatagramLayout.PING_REQUEST -> Integer.BYTES + Long.BYTES + Address.BYTES;
+            case DatagramLayout.OFFER -> 3 * Long.BYTES;
+            case DatagramLayout.FETCH -> Hash.BYTES + Integer.BYTES;
+            case DatagramLayout.NODES -> 1 + Long.BYTES + Children.COUNT * Long.BYTES;
+            case DatagramLayout.LEAVES -> 2 + Long.BYTES + u8(at + 1 + Long.BYTES) * LeafSummaries.WIDTH * Long.BYTES;
+            case DatagramLayout.ROSTERS -> 2 + (Long.BYTES << (u8(at + 1) & 0x7));
+            case DatagramLayout.JOIN, DatagramLayout.UPDATE, DatagramLayout.KNOWN -> claim(at);
+            case DatagramLayout.EXTENSION -> 2 + (u8(at) << Byte.SIZE | u8(at + 1));
+            default -> -1;
+        };
+    }
+
+    private int claim(int at) {
+        int name = 1 + u8(at + CLAIM_BYTES);
+        return CLAIM_BYTES + name + 1 + u8(at + CLAIM_BYTES + name);
+    }
+
+    private int u8(int at) {
+        return at < end ? bytes[at] & 0xFF : 0;
+    }
+}

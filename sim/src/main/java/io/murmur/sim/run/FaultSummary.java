@@ -1,0 +1,19 @@
+package io.murmur.sim.run;
+
+import java.util.List;
+
+/**
+ * The outcome of a run's faults and writes.
+ *
+ * @param summary the scenario's own summary; may be empty
+ * @param incidents the injected faults, in scenario order
+ * @param written the number of entries that agents accepted
+ * @param lost how many of those no live agent had at the end
+ * @param lies the number of forgeries that Byzantine agents sent
+ * @param refused the number of forgeries that agents rejected
+ */
+public record FaultSummary(String summary, List<Incident> incidents, long written, long lost, long lies, long refused) {
+    public FaultSummary {
+        incidents = List.copyOf(incidents);
+    }
+}
