@@ -67,7 +67,7 @@ paths:
                 $ref: "#/components/schemas/Entries"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -98,7 +98,7 @@ paths:
           description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -165,7 +165,7 @@ paths:
           description: "`key-owner`: The key belongs to another agent."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -248,7 +248,7 @@ paths:
           description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -354,7 +354,7 @@ paths:
           description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -449,7 +449,7 @@ paths:
           description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -524,7 +524,7 @@ paths:
           description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         default:
           $ref: "#/components/responses/Problem"
   /v1/convergence/{key}:
@@ -571,7 +571,7 @@ paths:
           description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`not-running`: The agent is not responding."
@@ -662,7 +662,7 @@ paths:
                     $ref: "#/components/schemas/Reset"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
@@ -724,7 +724,7 @@ paths:
           description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`busy`: The agent is busy."
@@ -741,7 +741,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
       security:
@@ -815,7 +815,7 @@ paths:
                 $ref: "#/components/schemas/Member"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`not-dead`: The member is not dead."
@@ -992,7 +992,7 @@ paths:
                 $ref: "#/components/schemas/Question"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`not-running`: The agent is not responding."
@@ -1027,7 +1027,7 @@ paths:
           description: "`key-owner`: The key belongs to another agent."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet. `closed`: The question has a result."
@@ -1081,13 +1081,13 @@ paths:
                 $ref: "#/components/schemas/Question"
         "403":
           $ref: "#/components/responses/Problem"
-          description: "`not-a-voter`: The agent is no voter."
+          description: "`not-a-voter`: The agent is not a voter."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has answered."
+          description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has already voted."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding."
@@ -1120,7 +1120,7 @@ paths:
                 $ref: "#/components/schemas/Certificate"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
@@ -1170,7 +1170,7 @@ paths:
                 $ref: "#/components/schemas/Evidence"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
@@ -1193,7 +1193,7 @@ paths:
                 $ref: "#/components/schemas/Trail"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
@@ -1337,7 +1337,7 @@ paths:
                 format: binary
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-ledger`: This agent has no ledger."
+          description: "`not-found`: Not found. `no-ledger`: This agent has no ledger."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
@@ -2227,7 +2227,7 @@ paths:
   /v1/events/{name}:
     post:
       operationId: postEventsByName
-      summary: "Tells an event to the agents that run. The body is its payload, up to 512 bytes."
+      summary: "Sends an event to the running agents. The body is the payload, up to 512 bytes."
       parameters:
         - name: name
           in: path
@@ -2238,13 +2238,13 @@ paths:
         - name: zone
           in: query
           required: false
-          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+          description: "Selects agents in this zone or its sub-zones, such as `eu-west/1a`."
           schema:
             type: string
         - name: where
           in: query
           required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
       requestBody:
@@ -2291,7 +2291,7 @@ paths:
   /v1/queries/{name}:
     post:
       operationId: postQueriesByName
-      summary: "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to 512 bytes."
+      summary: "Queries the running agents and collects their responses. The body is the payload, up to 512 bytes."
       parameters:
         - name: name
           in: path
@@ -2302,19 +2302,19 @@ paths:
         - name: zone
           in: query
           required: false
-          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+          description: "Selects agents in this zone or its sub-zones, such as `eu-west/1a`."
           schema:
             type: string
         - name: where
           in: query
           required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
         - name: within
           in: query
           required: false
-          description: "How long to wait for answers, such as `500ms`. At most `1m`."
+          description: "How long to wait for responses, such as `500ms`. At most `1m`."
           schema:
             type: string
             default: 2s
@@ -2362,12 +2362,12 @@ paths:
   /v1/events:
     get:
       operationId: getEvents
-      summary: "Follows the events for this agent, as server-sent events."
+      summary: "Watches the events addressed to this agent, as server-sent events."
       parameters:
         - name: name
           in: query
           required: false
-          description: Only events with this name.
+          description: Selects the events with this name.
           schema:
             type: string
         - name: since
@@ -2395,13 +2395,13 @@ paths:
                 type: string
               x-events:
                 - event: ready
-                  description: The watch has begun.
+                  description: The watch has started.
                 - event: event
                   description: An event has arrived.
                   data:
                     $ref: "#/components/schemas/Event"
                 - event: reset
-                  description: "The position asked for is forgotten, and events may be missing."
+                  description: "The requested position is no longer retained, so events may have been missed."
                   data:
                     $ref: "#/components/schemas/Reset"
         "429":
@@ -2412,12 +2412,12 @@ paths:
   /v1/choose:
     get:
       operationId: getChoose
-      summary: Chooses agents for a task. All agents with the same state and members choose the same.
+      summary: Chooses agents for a task. All agents with the same state and members make the same choice.
       parameters:
         - name: count
           in: query
           required: false
-          description: How many agents.
+          description: The number of agents to choose.
           schema:
             type: integer
             minimum: 1
@@ -2426,13 +2426,13 @@ paths:
         - name: by
           in: query
           required: false
-          description: "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as `load:3,latency`. Without it all are equally good."
+          description: "The ranking criteria: `load`, `latency` or both, comma-separated and optionally weighted, such as `load:3,latency`. By default all agents rank equally."
           schema:
             type: string
         - name: spread
           in: query
           required: false
-          description: With `zone` the agents are as far from each other as can be.
+          description: '`zone` spreads the chosen agents across zones as widely as possible.'
           schema:
             type: string
             enum:
@@ -2442,19 +2442,19 @@ paths:
         - name: task
           in: query
           required: false
-          description: "The name of the task. It decides between agents that are equally good, for each task in another way."
+          description: "The name of the task. It breaks ties between agents, differently for each task."
           schema:
             type: string
         - name: zone
           in: query
           required: false
-          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+          description: "Selects agents in this zone or its sub-zones, such as `eu-west/1a`."
           schema:
             type: string
         - name: where
           in: query
           required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
       security:
@@ -2490,7 +2490,7 @@ paths:
   /v1/services/{service}:
     get:
       operationId: getServicesByService
-      summary: Finds a service.
+      summary: Returns the instances of a service.
       parameters:
         - name: service
           in: path
@@ -2501,13 +2501,13 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
         - name: health
           in: query
           required: false
-          description: "Which services: those that are `good`, or `any`."
+          description: "`good` returns only healthy instances, `any` returns all."
           schema:
             type: string
             enum:
@@ -2517,7 +2517,7 @@ paths:
         - name: order
           in: query
           required: false
-          description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
+          description: "Instances are ordered nearest first. Equally near ones have a stable order, or a random one with `shuffled`."
           schema:
             type: string
             enum:
@@ -2527,7 +2527,7 @@ paths:
         - name: most
           in: query
           required: false
-          description: The most services to answer.
+          description: The maximum number of instances to return.
           schema:
             type: integer
             minimum: 1
@@ -2548,7 +2548,7 @@ paths:
           $ref: "#/components/responses/Problem"
     put:
       operationId: putServicesByService
-      summary: "Registers a service beside this agent, or replaces it."
+      summary: Registers or replaces a service at this agent.
       parameters:
         - name: service
           in: path
@@ -2604,7 +2604,7 @@ paths:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteServicesByService
-      summary: Takes a service back.
+      summary: Deregisters a service.
       parameters:
         - name: service
           in: path
@@ -2615,7 +2615,7 @@ paths:
         - name: id
           in: query
           required: false
-          description: "The id of the service, if that is not its name."
+          description: "The id of the instance, if it differs from the service's name."
           schema:
             type: string
       security:
@@ -2630,7 +2630,7 @@ paths:
           description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`file`: Defined in the configuration file."
@@ -2657,7 +2657,7 @@ paths:
   /v1/services/{service}/watch:
     get:
       operationId: getServicesByServiceWatch
-      summary: "Follows where a service is, as server-sent events."
+      summary: "Watches the instances of a service, as server-sent events."
       parameters:
         - name: service
           in: path
@@ -2668,13 +2668,13 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
         - name: health
           in: query
           required: false
-          description: "Which services: those that are `good`, or `any`."
+          description: "`good` returns only healthy instances, `any` returns all."
           schema:
             type: string
             enum:
@@ -2684,7 +2684,7 @@ paths:
         - name: order
           in: query
           required: false
-          description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
+          description: "Instances are ordered nearest first. Equally near ones have a stable order, or a random one with `shuffled`."
           schema:
             type: string
             enum:
@@ -2694,7 +2694,7 @@ paths:
         - name: most
           in: query
           required: false
-          description: The most services to answer.
+          description: The maximum number of instances to return.
           schema:
             type: integer
             minimum: 1
@@ -2713,7 +2713,7 @@ paths:
                 type: string
               x-events:
                 - event: service
-                  description: "Where the service is. The first event comes at once, the next after each change."
+                  description: "The service's instances. Sent immediately, and again after each change."
                   data:
                     $ref: "#/components/schemas/Instances"
         "429":
@@ -2724,7 +2724,7 @@ paths:
   /v1/services/{service}/beat:
     post:
       operationId: postServicesByServiceBeat
-      summary: Says that a service with a `ttl` is alive.
+      summary: Sends a heartbeat for a service with a `ttl` check.
       parameters:
         - name: service
           in: path
@@ -2735,7 +2735,7 @@ paths:
         - name: id
           in: query
           required: false
-          description: "The id of the service, if that is not its name."
+          description: "The id of the instance, if it differs from the service's name."
           schema:
             type: string
       security:
@@ -2747,18 +2747,18 @@ paths:
           description: No Content
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         default:
           $ref: "#/components/responses/Problem"
   /v1/targets:
     get:
       operationId: getTargets
-      summary: "Lists services for Prometheus, as its `http_sd_configs` read them, healthy or not."
+      summary: "Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`."
       parameters:
         - name: service
           in: query
           required: false
-          description: "The service to scrape. May be there several times. By default that is `murmur-agent`, the agents with `services.metrics`."
+          description: "The service to scrape; may be repeated. Defaults to `murmur-agent`, the agents that set `services.metrics`."
           schema:
             type: string
       security:
@@ -2782,7 +2782,7 @@ paths:
   /v1/tags:
     get:
       operationId: getTags
-      summary: Shows the tags of this agent.
+      summary: Returns this agent's tags.
       security:
         - token:
             - read
@@ -2799,7 +2799,7 @@ paths:
   /v1/tags/{tag}:
     put:
       operationId: putTagsByTag
-      summary: "Gives this agent a tag, until it starts again or reads other ones. The body is its value."
+      summary: "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`."
       parameters:
         - name: tag
           in: path
@@ -2850,7 +2850,7 @@ paths:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteTagsByTag
-      summary: Takes a tag from this agent.
+      summary: Removes a tag from this agent.
       parameters:
         - name: tag
           in: path
@@ -2895,7 +2895,7 @@ paths:
   /v1/reload:
     post:
       operationId: postReload
-      summary: Has the agent read its configuration and its keys again.
+      summary: Reloads the agent's configuration and keys.
       security:
         - token:
             - admin
@@ -2915,7 +2915,7 @@ paths:
   /v1/keys:
     get:
       operationId: getKeys
-      summary: Lists the numbers of the keys that the agents have.
+      summary: Lists each agent's key numbers.
       security:
         - token:
             - read
@@ -2931,7 +2931,7 @@ paths:
           $ref: "#/components/responses/Problem"
     post:
       operationId: postKeys
-      summary: Makes a new key and gives it to all agents.
+      summary: Generates a key and distributes it to all agents.
       security:
         - token:
             - admin
@@ -2954,7 +2954,7 @@ paths:
   /v1/keys/{id}:
     put:
       operationId: putKeysById
-      summary: Gives all agents a key that this one has in its file.
+      summary: Distributes a key from this agent's key file to all agents.
       parameters:
         - name: id
           in: path
@@ -2975,7 +2975,7 @@ paths:
                 $ref: "#/components/schemas/Keys"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`cut`: Agents would be cut off."
@@ -2986,7 +2986,7 @@ paths:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteKeysById
-      summary: Has all agents forget a key with which none of them seals.
+      summary: Removes a key from all agents. No agent may still encrypt with it.
       parameters:
         - name: id
           in: path
@@ -3007,7 +3007,7 @@ paths:
                 $ref: "#/components/schemas/Keys"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`cut`: Agents would be cut off."
@@ -3019,7 +3019,7 @@ paths:
   /v1/keys/{id}/use:
     put:
       operationId: putKeysByIdUse
-      summary: Has all agents seal with a key that all of them have.
+      summary: Makes all agents encrypt with a key. Every agent must already have it.
       parameters:
         - name: id
           in: path
@@ -3040,7 +3040,7 @@ paths:
                 $ref: "#/components/schemas/Keys"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here."
+          description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`cut`: Agents would be cut off."
@@ -3052,7 +3052,7 @@ paths:
   /v1/version:
     get:
       operationId: getVersion
-      summary: "Shows the agent that answers, and its version."
+      summary: Returns the agent's identity and version.
       security:
         - token:
             - read
@@ -3069,7 +3069,7 @@ paths:
   /v1/health:
     get:
       operationId: getHealth
-      summary: "Shows how the agent is: 200 if it is ready, or else 503."
+      summary: "Returns the agent's health: 200 if it is ready, otherwise 503."
       security: []
       responses:
         "200":
@@ -3089,7 +3089,7 @@ paths:
   /v1/health/ready:
     get:
       operationId: getHealthReady
-      summary: "Does the same without waiting: the hashes may be a moment old."
+      summary: "Readiness probe: 200 if the agent is ready, otherwise 503. The hashes may be stale."
       security: []
       responses:
         "200":
@@ -3109,7 +3109,7 @@ paths:
   /v1/health/live:
     get:
       operationId: getHealthLive
-      summary: "Shows the same, and answers 200 as long as the agent has not left."
+      summary: "Liveness probe: 200 until the agent has left the swarm. The hashes may be stale."
       security: []
       responses:
         "200":
@@ -3205,25 +3205,25 @@ components:
             $ref: "#/components/schemas/WantedChange"
           description: "1 to 128 changes, each to a different key"
     Check:
-      description: "How an agent learns whether a service is healthy, by one of the first three."
+      description: "A health check. Specify one of `http`, `tcp` and `ttl`."
       type: object
       required: []
       properties:
         http:
           type: string
-          description: healthy if this address answers with a status from 200 to 299
+          description: healthy if this URL responds with a status from 200 to 299
         tcp:
           type: string
-          description: "healthy if this place accepts a connection, host:port"
+          description: healthy if this host:port accepts a connection
         ttl:
           type: string
-          description: healthy for so long after each heartbeat
+          description: healthy for this long after each heartbeat
         every:
           type: string
-          description: the time between two checks; 10s if absent
+          description: the interval between checks; defaults to 10s
         within:
           type: string
-          description: how long a check may take; 2s if absent
+          description: the timeout of a check; defaults to 2s
     Choice:
       description: One choice of a question.
       type: object
@@ -3239,7 +3239,7 @@ components:
           format: int64
           description: "the weight of the voters that chose it, as this agent has seen it or as the result counts it"
     Chosen:
-      description: An agent that is chosen.
+      description: A chosen agent.
       type: object
       required:
         - id
@@ -3251,27 +3251,27 @@ components:
       properties:
         id:
           type: string
-          description: 16 hexadecimal digits
+          description: "the agent's id, 16 hexadecimal digits"
         name:
           type: string
-          description: chosen by its operator
+          description: the name chosen by its operator
         zone:
           type: string
-          description: where it is; empty if it does not say
+          description: its zone; empty if it has none
         address:
           type: string
-          description: for the datagrams of other agents
+          description: its gossip address
         score:
           type: number
           format: double
-          description: "the mean of its scores by their weights, 0 to 1"
+          description: "the weighted mean of its scores, from 0 to 1"
         why:
           type: array
           items:
             $ref: "#/components/schemas/Score"
-          description: its score by each criterion
+          description: its score for each criterion
     ChosenAgents:
-      description: The agents for a task.
+      description: The agents chosen for a task.
       type: object
       required:
         - agents
@@ -3282,14 +3282,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Chosen"
-          description: the best first
+          description: "the chosen agents, best first"
         of:
           type: integer
           format: int32
-          description: how many agents there were to choose from
+          description: the number of candidates
         root:
           type: string
-          description: the root of the state by which they were chosen; agents with the same root and members choose the same
+          description: the root of the state that the choice is based on; agents with the same root and members make the same choice
     Convergence:
       description: How far an entry has spread.
       type: object
@@ -3538,7 +3538,7 @@ components:
             $ref: "#/components/schemas/ErasedReplica"
           description: "all replicas, by shard and agent"
     Event:
-      description: An event that an application sent.
+      description: An application event.
       type: object
       required:
         - name
@@ -3549,22 +3549,22 @@ components:
       properties:
         name:
           type: string
-          description: what it is about
+          description: the event's name
         payload:
           type: string
-          description: what was sent with it as text; absent if it is not UTF-8
+          description: the payload as text; absent if it is not UTF-8
         payloadBase64:
           type: string
-          description: what was sent with it in Base64; present only if it is not UTF-8
+          description: the payload in Base64; present only if it is not UTF-8
         zone:
           type: string
-          description: the zone that it is for; absent if it is for agents anywhere
+          description: the target zone; absent if the event is for all zones
         owner:
           type: string
           description: the id of the agent that sent it
         version:
           type: string
-          description: no other event of the owner has it
+          description: unique among the owner's events
         sentMillis:
           type: integer
           format: int64
@@ -3572,7 +3572,7 @@ components:
         delayMillis:
           type: integer
           format: int64
-          description: how long it took to this agent
+          description: how long it took to reach this agent
     Evidence:
       description: The proof that a voter signed conflicting messages.
       type: object
@@ -3639,7 +3639,7 @@ components:
           $ref: "#/components/schemas/Summary"
           description: absent unless this agent leads the group
     Health:
-      description: How the agent is.
+      description: The agent's health.
       type: object
       required:
         - live
@@ -3654,27 +3654,27 @@ components:
       properties:
         live:
           type: boolean
-          description: whether it has not left
+          description: true until the agent has left the swarm
         ready:
           type: boolean
-          description: whether it is a member of the swarm and can do what it is asked
+          description: whether it has joined the swarm and can serve requests
         lifecycle:
           type: string
           description: "`new`, `joining`, `ready`, `silent`, `leaving` or `left`"
         members:
           type: integer
           format: int32
-          description: "how many live agents it knows, itself included"
+          description: "the number of live agents that it knows, including itself"
         entries:
           type: integer
           format: int32
-          description: how many entries it holds
+          description: the number of entries that it stores
         root:
           type: string
-          description: the hash of all that it shares with its group
+          description: the hash of the state that it shares with its group
         swarmRoot:
           type: string
-          description: the hash of all that the whole swarm shares
+          description: the hash of the state that the whole swarm shares
         status:
           type: string
           description: "`ok`, or `degraded` while there is any trouble"
@@ -3682,9 +3682,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Trouble"
-          description: all that is wrong with the agent now
+          description: the agent's current health problems
     Instance:
-      description: A service at one agent.
+      description: One instance of a service.
       type: object
       required:
         - id
@@ -3697,39 +3697,39 @@ components:
       properties:
         id:
           type: string
-          description: tells it from others with that name at the same agent
+          description: distinguishes instances of one service at the same agent
         address:
           type: string
-          description: where it is
+          description: its IP address
         port:
           type: integer
           format: int32
-          description: where it listens
+          description: the port that it listens on
         healthy:
           type: boolean
-          description: whether its last check found it so
+          description: whether its last check passed
         reason:
           type: string
-          description: why it is not healthy; absent if it is
+          description: why it is unhealthy; absent if it is healthy
         agent:
           type: string
-          description: the id of its agent
+          description: its agent's id
         agentName:
           type: string
-          description: the name of its agent
+          description: its agent's name
         zone:
           type: string
-          description: where its agent is; empty if it does not say
+          description: its agent's zone; empty if that has none
         check:
           type: string
-          description: how its agent checks it; absent if it does not
+          description: its health check; absent if it has none
         tags:
           type: object
           additionalProperties:
             type: string
-          description: "what else is said of it, by name; absent if there is nothing"
+          description: its tags; absent if it has none
     Instances:
-      description: Where a service is.
+      description: The instances of a service.
       type: object
       required:
         - name
@@ -3737,14 +3737,14 @@ components:
       properties:
         name:
           type: string
-          description: of the service
+          description: the service's name
         instances:
           type: array
           items:
             $ref: "#/components/schemas/Instance"
-          description: the nearest first
+          description: "the instances, nearest first"
     KeyHolder:
-      description: The keys of an agent.
+      description: The keys of one agent.
       type: object
       required:
         - id
@@ -3754,10 +3754,10 @@ components:
       properties:
         id:
           type: string
-          description: of the agent
+          description: the agent's id
         name:
           type: string
-          description: of the agent
+          description: the agent's name
         status:
           type: string
           description: "`alive`, `suspect` or `dead`"
@@ -3765,21 +3765,21 @@ components:
           type: array
           items:
             type: string
-          description: "the numbers of its keys, four hexadecimal digits each: it seals with the first and opens with all; empty if it has not told them, as agents do while a swarm has one key"
+          description: "its key numbers, four hexadecimal digits each; it encrypts with the first and decrypts with any. Empty if it has not published them, which is normal while the swarm has a single key"
     Keys:
-      description: "The keys of the swarm, by their numbers. The keys themselves are never told."
+      description: "The swarm's keys, identified by number. Key material is never returned."
       type: object
       required:
         - agents
       properties:
         key:
           type: string
-          description: "the one that was added, used or removed; absent if nothing was asked to change"
+          description: "the key that was added, made primary or removed; absent if no change was requested"
         agents:
           type: array
           items:
             $ref: "#/components/schemas/KeyHolder"
-          description: "all members that have not left, the one that answers first"
+          description: "all members that have not left, starting with this agent"
     Leader:
       description: The leader of the agent's own group.
       type: object
@@ -4194,7 +4194,7 @@ components:
           type: boolean
           description: "`true` if the entry has expired and is hidden from readers; absent otherwise. It can be proved until it is deleted, some seconds later or once all members are back"
     Query:
-      description: The answers to a query.
+      description: The responses to a query.
       type: object
       required:
         - name
@@ -4203,20 +4203,20 @@ components:
       properties:
         name:
           type: string
-          description: what was asked
+          description: the query's name
         asked:
           type: integer
           format: int32
-          description: how many agents were to answer; absent if this agent does not know them all
+          description: the number of agents expected to respond; absent if this agent does not know them all
         answered:
           type: integer
           format: int32
-          description: how many have answered in time
+          description: the number of agents that responded in time
         answers:
           type: array
           items:
             $ref: "#/components/schemas/Reply"
-          description: in the order of the names
+          description: "the responses, sorted by agent name"
     Question:
       description: "A question, and its result if it has one."
       type: object
@@ -4279,23 +4279,23 @@ components:
         port:
           type: integer
           format: int32
-          description: where it listens
+          description: the port that it listens on
         id:
           type: string
-          description: tells it from others with that name at the same agent; its name if absent
+          description: distinguishes instances of one service at the same agent; defaults to the service's name
         address:
           type: string
-          description: where it is; that of the agent if absent
+          description: its IP address; defaults to the agent's
         tags:
           type: object
           additionalProperties:
             type: string
-          description: "what else is said of it, by name"
+          description: its tags
         check:
           $ref: "#/components/schemas/Check"
-          description: "how the agent learns whether it is healthy; without it, the service is as healthy as the agent"
+          description: "its health check; without one, the service is healthy while its agent is alive"
     Reload:
-      description: What came of reading the configuration again.
+      description: The result of a configuration reload.
       type: object
       required:
         - taken
@@ -4305,14 +4305,14 @@ components:
           type: array
           items:
             type: string
-          description: "the settings that have changed and are in force now, such as `log.level`"
+          description: "the changed settings that are now in effect, such as `log.level`"
         restart:
           type: array
           items:
             type: string
-          description: the settings that have changed and need a restart
+          description: the changed settings that require a restart
     Reply:
-      description: The answer of one agent.
+      description: One agent's response to a query.
       type: object
       required:
         - id
@@ -4320,20 +4320,20 @@ components:
       properties:
         agent:
           type: string
-          description: its name; absent if it is in another group
+          description: the agent's name; absent if it is in another group
         id:
           type: string
-          description: its id
+          description: the agent's id
         answer:
           type: string
-          description: what it said as text; absent if it is not UTF-8
+          description: the response as text; absent if it is not UTF-8
         answerBase64:
           type: string
-          description: what it said in Base64; present only if it is not UTF-8
+          description: the response in Base64; present only if it is not UTF-8
         afterMillis:
           type: integer
           format: int64
-          description: how long it took
+          description: how long the response took
     Reset:
       description: The watch missed changes.
       type: object
@@ -4402,7 +4402,7 @@ components:
           type: boolean
           description: "whether the agent has a later passport, which is still valid"
     Score:
-      description: How good an agent is by one criterion.
+      description: An agent's score for one criterion.
       type: object
       required:
         - by
@@ -4414,9 +4414,9 @@ components:
         score:
           type: number
           format: double
-          description: "from 0 to 1, which is the best; 0 for an agent that does not tell it"
+          description: from 0 (worst) to 1 (best); 0 if the agent does not publish its load and latency
     Service:
-      description: A service.
+      description: A summary of one service.
       type: object
       required:
         - name
@@ -4425,15 +4425,15 @@ components:
       properties:
         name:
           type: string
-          description: by which others find it
+          description: the service's name
         healthy:
           type: integer
           format: int32
-          description: at how many agents it is healthy
+          description: the number of healthy instances
         instances:
           type: integer
           format: int32
-          description: at how many agents it is
+          description: the total number of instances
     Services:
       description: The services of the swarm.
       type: object
@@ -4444,7 +4444,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Service"
-          description: in the order of their names
+          description: "the services, sorted by name"
     Session:
       description: An open session.
       type: object
@@ -4624,9 +4624,9 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: by name
+          description: the values by tag name
     Target:
-      description: "Something for Prometheus to scrape, as its http_sd_config reads it."
+      description: "A scrape target, in the format of Prometheus's HTTP service discovery."
       type: object
       required:
         - targets
@@ -4636,12 +4636,12 @@ components:
           type: array
           items:
             type: string
-          description: "one place, host:port"
+          description: a single host:port
         labels:
           type: object
           additionalProperties:
             type: string
-          description: "what is known of it, by name"
+          description: the target's labels
     Trail:
       description: "The proof of the current voter set, for the authority."
       type: object
@@ -4709,7 +4709,7 @@ components:
           type: boolean
           description: whether it has no contact with a leader of the highest group
     Trouble:
-      description: Something that is wrong with the agent.
+      description: A health problem of the agent.
       type: object
       required:
         - trouble
@@ -4717,12 +4717,12 @@ components:
       properties:
         trouble:
           type: string
-          description: "`store`, `clock`, `identity`, `memory`, `key`, `seeds` or ` address`"
+          description: "the kind of problem, such as `store`, `clock`, `identity`, `memory`, `key`, `seeds` or `address`"
         reason:
           type: string
-          description: one sentence for operators
+          description: a human-readable explanation
     Version:
-      description: "The agent that answers, and its version."
+      description: The agent's identity and version.
       type: object
       required:
         - version
@@ -4733,23 +4733,23 @@ components:
       properties:
         version:
           type: string
-          description: of Murmur
+          description: the Murmur version
         agent:
           type: string
-          description: "its id: 16 hexadecimal digits"
+          description: "the agent's id, 16 hexadecimal digits"
         name:
           type: string
-          description: chosen by its operator
+          description: the name chosen by its operator
         address:
           type: string
-          description: for the datagrams of other agents
+          description: its gossip address
         incarnation:
           type: integer
           format: int64
-          description: grows when the agent restarts or refutes a suspicion
+          description: increases when the agent restarts or refutes a suspicion
         identity:
           type: string
-          description: "what keys with writers name it by: 32 hexadecimal digits, of which the first 16 are its id; earlier releases do not tell it"
+          description: "identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id; older releases omit it"
     Voter:
       description: One voter.
       type: object

@@ -1,10 +1,8 @@
 package io.murmur.sim;
 
-import java.util.TreeMap;
-import java.util.Map;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -22,12 +20,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -106,7 +106,8 @@ class TidyTest {
         Map<String, Long> sizes = sources.stream()
                 .map(TidyTest::name)
                 .filter(name -> name.contains("src/main/java"))
-                .collect(Collectors.groupingBy(name -> name.substring(0, name.lastIndexOf('/')), TreeMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(
+                        name -> name.substring(0, name.lastIndexOf('/')), TreeMap::new, Collectors.counting()));
         sizes.values().removeIf(size -> size <= PACKAGE_FILES_MAX);
         assertEquals(Map.of(), sizes, "packages with more than " + PACKAGE_FILES_MAX + " files");
     }
@@ -115,7 +116,9 @@ class TidyTest {
     void commentsAndPagesUseTheTermsOfTheField() throws IOException {
         StringBuilder comments = new StringBuilder();
         for (Path source : sources) {
-            COMMENT.matcher(Files.readString(source)).results().forEach(found -> comments.append(found.group()).append(' '));
+            COMMENT.matcher(Files.readString(source))
+                    .results()
+                    .forEach(found -> comments.append(found.group()).append(' '));
         }
         StringBuilder manual = new StringBuilder();
         for (Path page : pages()) {
@@ -124,7 +127,9 @@ class TidyTest {
         for (StringBuilder text : List.of(comments, manual)) {
             long vague = VAGUE_VERB.matcher(text).results().count();
             long words = WORD.matcher(text).results().count();
-            assertTrue(vague * 10_000 < VAGUE_VERBS_MAX * words, vague + " vague verbs in " + words + " words; write publish, report, send or specify");
+            assertTrue(
+                    vague * 10_000 < VAGUE_VERBS_MAX * words,
+                    vague + " vague verbs in " + words + " words; write publish, report, send or specify");
         }
     }
 

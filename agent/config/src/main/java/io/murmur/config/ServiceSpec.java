@@ -30,7 +30,9 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
                 id.isEmpty() || LABEL.matcher(id).matches(),
                 "id must be 1 to 63 lower-case letters, digits and dashes: \"" + id + "\"");
         Check.that(port >= 0 && port <= PORT_MAX, "port must be 1 to " + PORT_MAX);
-        Check.that(address.isEmpty() || IpLiteral.isAddress(address), "address must be an IP address: \"" + address + "\"");
+        Check.that(
+                address.isEmpty() || IpLiteral.isAddress(address),
+                "address must be an IP address: \"" + address + "\"");
         Check.that(tags.toString().length() <= TAG_BYTES_MAX, "tags can have at most " + TAG_BYTES_MAX + " characters");
     }
 

@@ -8,13 +8,13 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import org.jspecify.annotations.NullMarked;
 
 /** Rules for all modules with more than one package. They are here because this module depends on all of those. */
 @AnalyzeClasses(packages = "io.murmur", importOptions = ArchitectureTest.WithoutTests.class)
 class ArchitectureTest {
     @ArchTest
-    static final ArchRule packagesFormNoCycle = slices().matching("io.murmur.(**)").should().beFreeOfCycles();
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("io.murmur.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule onlyCommandsStartASidecar = noClasses()

@@ -39,7 +39,7 @@ public class ArchitectureTest {
             .definedBy("io.murmur.protocol.host..")
             .layer("behaviour")
             .definedBy(
-                    "io.murmur.protocol.ending..",
+                    "io.murmur.protocol.expiry..",
                     "io.murmur.protocol.gossip..",
                     "io.murmur.protocol.membership..",
                     "io.murmur.protocol.pattern..")

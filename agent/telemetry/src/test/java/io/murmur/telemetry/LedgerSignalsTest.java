@@ -31,7 +31,8 @@ class LedgerSignalsTest {
         signals.committed(work);
         signals.applied(work);
         var replica = new LedgerGauges.OfReplica(2, true, 3, 70, 69, 1_000, 900, 1, 0);
-        try (var _ = signals.registerGauges(() -> new LedgerGauges.Reading(List.of(replica), Set.of(LedgerCause.STORAGE)))) {
+        try (var _ =
+                signals.registerGauges(() -> new LedgerGauges.Reading(List.of(replica), Set.of(LedgerCause.STORAGE)))) {
             live.metrics();
         }
     }

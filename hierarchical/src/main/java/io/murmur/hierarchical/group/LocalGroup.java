@@ -188,8 +188,10 @@ public final class LocalGroup implements ElectionHost {
         Message.Extension extension = new Message.Extension(Bytes.of(ElectionWriter.write(message)));
         DatagramWriter datagram = local.open(address);
         if (addresses != null && message instanceof ElectionMessage.Relayable circular) {
-            int space =
-                    datagram.remaining() - extension.body().length() - 2 * EXTENSION_BYTES - TreeMessage.ADDRESS_LIST_BYTES;
+            int space = datagram.remaining()
+                    - extension.body().length()
+                    - 2 * EXTENSION_BYTES
+                    - TreeMessage.ADDRESS_LIST_BYTES;
             writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
         return datagram.write(extension) && local.sendUrgent(address, datagram);

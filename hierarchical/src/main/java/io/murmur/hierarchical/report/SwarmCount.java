@@ -196,7 +196,8 @@ public final class SwarmCount {
             reply.add(TreeCodec.wrap(new TreeMessage.CountRedirect(count.number(), leader)));
         }
         if (own != null) {
-            TreeMessage response = new TreeMessage.CountResponse(count.number(), own.height(), own.reach(), own.summary());
+            TreeMessage response =
+                    new TreeMessage.CountResponse(count.number(), own.height(), own.reach(), own.summary());
             reply.add(TreeCodec.wrap(response));
         }
     }

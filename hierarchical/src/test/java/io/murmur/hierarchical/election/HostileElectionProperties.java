@@ -142,7 +142,8 @@ class HostileElectionProperties {
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     void rejectsEveryMessageFromANonMember(
             @ForAll("messages") ElectionMessage message, @ForAll @LongRange(min = 6, max = 200) long outsider) {
-        ElectionRejection reason = message.group() == GROUP ? ElectionRejection.STRANGER : ElectionRejection.FOREIGN_GROUP;
+        ElectionRejection reason =
+                message.group() == GROUP ? ElectionRejection.STRANGER : ElectionRejection.FOREIGN_GROUP;
         for (Election election : inEveryState()) {
             assertRejects(election, outsider, message, reason);
             assertTrue(host.sent.stream().allMatch(response -> response instanceof ElectionMessage.Removal));
@@ -180,7 +181,10 @@ class HostileElectionProperties {
     @Example
     void rejectsResponsesToAnotherAttemptOrTerm() {
         assertRejects(
-                preCandidate(), 2, new ElectionMessage.PreVoteResponse(GROUP, 1, 0, 0, true), ElectionRejection.UNASKED);
+                preCandidate(),
+                2,
+                new ElectionMessage.PreVoteResponse(GROUP, 1, 0, 0, true),
+                ElectionRejection.UNASKED);
         assertRejects(candidate(), 2, new ElectionMessage.VoteResponse(GROUP, 2, 1, true), ElectionRejection.UNASKED);
         assertRejects(leader(), 6, new ElectionMessage.VoteResponse(GROUP, 1, 1, true), ElectionRejection.STRANGER);
     }

@@ -1,8 +1,8 @@
 package io.murmur.hierarchical.testing;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.HybridClock;
 import io.murmur.protocol.state.Limits;

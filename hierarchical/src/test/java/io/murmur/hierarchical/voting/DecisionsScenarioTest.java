@@ -107,10 +107,8 @@ class DecisionsScenarioTest {
             }
             assertTrue(swarm.decide(question, 5));
         }
-        List<DecisionEvent.RoundFailed> failed = swarm.swarm()
-                .history()
-                .events(DecisionEvent.RoundFailed.class)
-                .toList();
+        List<DecisionEvent.RoundFailed> failed =
+                swarm.swarm().history().events(DecisionEvent.RoundFailed.class).toList();
         assertEquals(isOneGone, !failed.isEmpty(), failed::toString);
         assertTrue(failed.stream().allMatch(event -> event.round() == 0), failed::toString);
     }

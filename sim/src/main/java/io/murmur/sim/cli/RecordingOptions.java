@@ -1,16 +1,16 @@
 package io.murmur.sim.cli;
 
-import io.murmur.sim.chronicle.AgentsFile;
-import io.murmur.sim.chronicle.CurveFile;
-import io.murmur.sim.chronicle.RecordingCollector;
-import io.murmur.sim.chronicle.RunListener;
-import io.murmur.sim.chronicle.RunRecorder;
-import io.murmur.sim.chronicle.RunRecording;
 import io.murmur.sim.live.LivePage;
+import io.murmur.sim.recording.AgentsFile;
+import io.murmur.sim.recording.CurveFile;
+import io.murmur.sim.recording.RecordingCollector;
+import io.murmur.sim.recording.RunListener;
+import io.murmur.sim.recording.RunRecorder;
+import io.murmur.sim.recording.RunRecording;
 import io.murmur.sim.report.HtmlReport;
 import io.murmur.sim.report.RunRequest;
-import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Result;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,18 +4,18 @@ import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.report.ProgressBar;
 import io.murmur.sim.run.Checkpointer;
-import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
+import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Chaos;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.scenario.Topology;
-import io.murmur.sim.signal.RunIdentity;
 import io.murmur.sim.signal.OperationTracer;
+import io.murmur.sim.signal.RunIdentity;
 import io.murmur.telemetry.export.ExportSettings;
 import java.io.Console;
 import java.time.Duration;
@@ -287,7 +287,12 @@ final class SwarmOptions {
     }
 
     /** Runs a scenario, with a progress bar if enabled. */
-    Result play(Scenario planned, Options options, OperationTracer tracer, RunObserver recorder, Checkpointer checkpointer) {
+    Result play(
+            Scenario planned,
+            Options options,
+            OperationTracer tracer,
+            RunObserver recorder,
+            Checkpointer checkpointer) {
         Scenario chosen = withChaos(planned, options.seed());
         return withProgress(progress -> Simulation.run(chosen, options, progress, tracer, recorder, checkpointer));
     }

@@ -54,7 +54,9 @@ public final class VotingRun {
     }
 
     List<SimulatedVoter> honestVoters() {
-        return IntStream.range(0, plan.honest()).mapToObj(voter -> network.instances(voter).getFirst()).toList();
+        return IntStream.range(0, plan.honest())
+                .mapToObj(voter -> network.instances(voter).getFirst())
+                .toList();
     }
 
     VotingResult play() {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.murmur.sim.chronicle.RunListener;
+import io.murmur.sim.recording.RunListener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

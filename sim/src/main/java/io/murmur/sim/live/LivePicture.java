@@ -1,9 +1,9 @@
 package io.murmur.sim.live;
 
 import io.murmur.protocol.agent.Agent;
-import io.murmur.sim.chronicle.RunListener;
-import io.murmur.sim.chronicle.WrittenUpdate;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.recording.RunListener;
+import io.murmur.sim.recording.WrittenUpdate;
 import org.jspecify.annotations.Nullable;
 
 /**

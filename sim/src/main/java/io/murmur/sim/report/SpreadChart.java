@@ -1,8 +1,8 @@
 package io.murmur.sim.report;
 
-import io.murmur.sim.chronicle.Curve;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Theory;
+import io.murmur.sim.recording.Curve;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Topology;

@@ -1,7 +1,7 @@
 package io.murmur.sim.run;
 
-import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.SwarmCounters;
 
 /**
  * Finds the last round in which a datagram carried, offered or requested entries, and retains that round's counters.

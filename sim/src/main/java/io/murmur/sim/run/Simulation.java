@@ -11,13 +11,13 @@ import io.murmur.sim.check.SwarmView;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.EventSink;
-import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
-import io.murmur.sim.signal.TracingResult;
 import io.murmur.sim.signal.OperationTracer;
+import io.murmur.sim.signal.TracingResult;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -80,7 +80,12 @@ public final class Simulation {
         boolean faults = !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
         sendRate = sendRate(scenario.hierarchy());
         checkers = new Checkers(
-                Bounds.of(settings, scenario.places(), scenario.network().lossMax(), faults, scenario.degradesLocalHealth())
+                Bounds.of(
+                                settings,
+                                scenario.places(),
+                                scenario.network().lossMax(),
+                                faults,
+                                scenario.degradesLocalHealth())
                         .withSlowness(
                                 (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
                 sendRate == null ? List.of() : List.of(sendRate));
@@ -131,8 +136,8 @@ public final class Simulation {
         long startNanos = System.nanoTime();
         long heap = heap();
         Plan plan = plan(scenario, options);
-        UpdateTracker tracker =
-                new UpdateTracker(scenario.hasFixedPopulation() && scenario.workload().distinct(), observer);
+        UpdateTracker tracker = new UpdateTracker(
+                scenario.hasFixedPopulation() && scenario.workload().distinct(), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
@@ -163,8 +168,9 @@ public final class Simulation {
             Scenario old = saved.head().scenario();
             Plan plan = plan(old, next == null ? old : next, options);
             if (next != null) {
-                boolean counted =
-                        saved.head().whole() && next.hasFixedPopulation() && next.workload().distinct();
+                boolean counted = saved.head().whole()
+                        && next.hasFixedPopulation()
+                        && next.workload().distinct();
                 watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
             }
             EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, RunObserver.NONE);

@@ -16,13 +16,15 @@ final class ExpectationKeys {
             Expectations.class,
             "Checks in addition to the invariants. Unless stated otherwise, rounds count from the last fault; 0 disables a check.",
             "",
-            Key.flag(
-                    "heldByAllLive", true, "at the end, every write that any live agent has is on all live agents"),
+            Key.flag("heldByAllLive", true, "at the end, every write that any live agent has is on all live agents"),
             Key.integer(
                     "convergedWithinRounds",
                     0,
                     "each update reaches all live agents, counted from the write or the last fault"),
-            Key.integer("heldWithinRounds", 0, "each update reaches all live agents, counted from the write regardless of faults"),
+            Key.integer(
+                    "heldWithinRounds",
+                    0,
+                    "each update reaches all live agents, counted from the write regardless of faults"),
             Key.flag("noLiveDeclaredDead", false, "no agent is declared dead unless it has crashed"),
             Key.integer("deadKnownWithinRounds", 0, "no live agent considers a crashed one alive"),
             Key.integer("allKnownWithinRounds", 0, "all live agents consider each other alive"),

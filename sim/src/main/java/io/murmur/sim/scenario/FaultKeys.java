@@ -24,7 +24,8 @@ final class FaultKeys {
                     ScenarioKeys.ROUNDS_MAX,
                     "the rounds between the starts of repetitions; 0 for no repetition")
             .notStored();
-    private static final Key<Integer> TIMES = Key.integer("times", 1, 1, 10_000, "the number of occurrences; requires `every`")
+    private static final Key<Integer> TIMES = Key.integer(
+                    "times", 1, 1, 10_000, "the number of occurrences; requires `every`")
             .notStored();
 
     /** The keys that schedule a fault. They are documented once for all kinds. */
@@ -77,7 +78,13 @@ final class FaultKeys {
                     share("the fraction of the agents on one side"),
                     Key.flag("oneWay", false, "whether only the datagrams from that side are dropped"),
                     REGION),
-            kind("cut", Fault.CutOff.class, "a zone of a tree is partitioned from all others", "from: 10, to: 60", FROM, TO),
+            kind(
+                    "cut",
+                    Fault.CutOff.class,
+                    "a zone of a tree is partitioned from all others",
+                    "from: 10, to: 60",
+                    FROM,
+                    TO),
             kind(
                     "loss",
                     Fault.Loss.class,
@@ -95,8 +102,12 @@ final class FaultKeys {
                     FROM,
                     TO,
                     Key.integer("perRound", 1, "the number of agents that join before each round"),
-                    Key.share("share", "the fraction of the running agents that join before each round, if that is more"),
-                    Key.flag("first", false, "whether all join through the initial agents, as if they had the same seed list")),
+                    Key.share(
+                            "share", "the fraction of the running agents that join before each round, if that is more"),
+                    Key.flag(
+                            "first",
+                            false,
+                            "whether all join through the initial agents, as if they had the same seed list")),
             kind(
                     "leave",
                     Fault.Leave.class,
@@ -105,10 +116,7 @@ final class FaultKeys {
                     AT,
                     SHARE,
                     Key.integer("count", 0, "the number of agents that leave"),
-                    Key.flag(
-                            "inTurn",
-                            false,
-                            "whether agents leave in index order instead of at random"),
+                    Key.flag("inTurn", false, "whether agents leave in index order instead of at random"),
                     REGION),
             kind(
                     "hostile",
@@ -174,8 +182,7 @@ final class FaultKeys {
     /** The key {@code faults} itself. Its value has one fault for each repetition. */
     static final Key<List<Fault>> KEY = Key.of(
                     "faults",
-                    KeyHelp.ofNested(
-                            "", "The faults to inject. Each has a kind and a time.", "", TIMING, KINDS),
+                    KeyHelp.ofNested("", "The faults to inject. Each has a kind and a time.", "", TIMING, KINDS),
                     root -> byListItem(root).stream().flatMap(List::stream).toList())
             .encodedBy((_, faults) -> faults.stream()
                     .map(fault -> KeyGroup.writeVariant(KINDS, fault))

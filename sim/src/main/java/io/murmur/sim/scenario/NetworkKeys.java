@@ -54,7 +54,10 @@ final class NetworkKeys {
     private static final Key<List<String>> NAMES = Key.of(
                     "names",
                     KeyHelp.of(
-                            "region-0, region-1, ...", "a list", "the names of the regions, as an alternative to `count`", ""),
+                            "region-0, region-1, ...",
+                            "a list",
+                            "the names of the regions, as an alternative to `count`",
+                            ""),
                     NetworkKeys::regionNames)
             .omittedIf(Regions.class, NetworkKeys::isNumbered);
     private static final Key<Latency> BETWEEN_REGIONS = latency(

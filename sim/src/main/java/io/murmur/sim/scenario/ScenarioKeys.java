@@ -1,7 +1,7 @@
 package io.murmur.sim.scenario;
 
 import io.murmur.hierarchical.wire.Ids;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.sim.engine.TimingKind;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +32,8 @@ final class ScenarioKeys {
                     "the maximum number of agents, including those that join; required if a `join` has a `share`",
                     ScenarioKeys::places)
             .omittedIf(Scenario.class, scenario -> scenario.places() == scenario.agents());
-    static final Key<Integer> ROUNDS = Key.integer("roundsMax", 100, 1, ROUNDS_MAX, "the maximum length of the run, in rounds")
+    static final Key<Integer> ROUNDS = Key.integer(
+                    "roundsMax", 100, 1, ROUNDS_MAX, "the maximum length of the run, in rounds")
             .alwaysWritten();
 
     /** The top-level keys with scalar values. */
@@ -41,11 +42,15 @@ final class ScenarioKeys {
             AGENTS,
             PLACES,
             Key.constant(
-                    "bootstrap", Bootstrap.KNOWN, "`known`: every agent knows all others; `seeds`: all start at once and know a few seeds"),
+                    "bootstrap",
+                    Bootstrap.KNOWN,
+                    "`known`: every agent knows all others; `seeds`: all start at once and know a few seeds"),
             Key.constant("topology", Topology.FLAT, "`flat`, or `hierarchical`: a tree of groups"),
             Key.integer("fanout", 3, 0, FANOUT_MAX, "peers contacted per round; 0 lets agents tune it"),
             Key.constant(
-                    "timing", TimingKind.LOCKSTEP, "`lockstep`: synchronous rounds of 200 ms; `network`: latencies and independent timers"),
+                    "timing",
+                    TimingKind.LOCKSTEP,
+                    "`lockstep`: synchronous rounds of 200 ms; `network`: latencies and independent timers"),
             Key.longInteger("seed", 1, Long.MIN_VALUE, Long.MAX_VALUE, "the random seed"),
             ROUNDS);
 
@@ -72,8 +77,7 @@ final class ScenarioKeys {
                     "datagramsMax",
                     0,
                     "in a tree, the send limit per round for all datagrams; 0 for the agent's default"),
-            Key.integer(
-                    "groupMax", 0, 0, Ids.MAX, "the maximum size of a group; 0 for the agent's default"));
+            Key.integer("groupMax", 0, 0, Ids.MAX, "the maximum size of a group; 0 for the agent's default"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 
 /**
  * The writes of applications. Each write goes to a random agent.

@@ -1,10 +1,10 @@
 package io.murmur.sim.decide;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.murmur.hierarchical.voting.agreement.Judgement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.voting.agreement.Judgement;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -43,7 +43,8 @@ class AgreementScenarioTest {
 
     /** Liveness needs an honest proposer whose time all honest voters accept. The simulated skew can exceed that. */
     private static boolean clocksAgree(List<SimulatedVoter> honest) {
-        return honest.stream().map(SimulatedVoter::propose)
+        return honest.stream()
+                .map(SimulatedVoter::propose)
                 .anyMatch(block -> honest.stream().allMatch(voter -> voter.evaluate(block) == Judgement.ACCEPTED));
     }
 

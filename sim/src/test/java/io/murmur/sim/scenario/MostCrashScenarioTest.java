@@ -31,7 +31,6 @@ class MostCrashScenarioTest {
     void theSurvivorsDetectAllCrashesInTime(long seed) {
         assertEquals(
                 List.of(),
-                Simulation.run(SCENARIO, new Options(seed, 1, 0), Progress.NONE)
-                        .violations());
+                Simulation.run(SCENARIO, new Options(seed, 1, 0), Progress.NONE).violations());
     }
 }

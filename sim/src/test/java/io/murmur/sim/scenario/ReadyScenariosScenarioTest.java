@@ -45,8 +45,8 @@ class ReadyScenariosScenarioTest {
     @Test
     void agentsThatRestartTogetherDoNotResurrectDeletedKeys() {
         for (long seed : new long[] {6, 65, 90}) {
-            Result result = Simulation.run(
-                    ScenarioReader.read("delete-and-collect"), new Options(seed, 2, 0), Progress.NONE);
+            Result result =
+                    Simulation.run(ScenarioReader.read("delete-and-collect"), new Options(seed, 2, 0), Progress.NONE);
             assertEquals(List.of(), result.violations(), "seed " + seed);
         }
     }

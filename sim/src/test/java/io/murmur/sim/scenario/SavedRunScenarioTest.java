@@ -56,10 +56,7 @@ class SavedRunScenarioTest {
         Path file = directory.resolve(name);
         int middle = 1 + scenario.quiescentFrom() / 2;
         Result uninterrupted = Simulation.run(
-                scenario,
-                new Options(scenario.seed(), 1, 64),
-                Progress.NONE,
-                new Checkpointer(file, VERSION, middle));
+                scenario, new Options(scenario.seed(), 1, 64), Progress.NONE, new Checkpointer(file, VERSION, middle));
         SavedRun saved = SavedRun.open(file, VERSION);
         assertEquals(middle, saved.head().round());
         int threads =

@@ -1,8 +1,8 @@
 package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerSwarm;
-import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.ExpiryIndex;
 import io.murmur.protocol.event.QueryHeader;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.PublicKeyContent;
@@ -11,11 +11,11 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
-import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;

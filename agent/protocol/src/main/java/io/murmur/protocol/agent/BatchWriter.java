@@ -1,8 +1,8 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.ExpiryIndex;
-import io.murmur.protocol.ending.KeyExpirer;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.KeyExpirer;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;

@@ -1,8 +1,8 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.ExpiryIndex;
-import io.murmur.protocol.ending.KeyExpirer;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.KeyExpirer;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockSkew;
@@ -10,8 +10,8 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
-import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.host.Signer;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;

@@ -1,8 +1,8 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.ending.ExpiryRecord;
-import io.murmur.protocol.ending.ExpiryRecord.Fields;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.expiry.ExpiryRecord.Fields;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Signer;

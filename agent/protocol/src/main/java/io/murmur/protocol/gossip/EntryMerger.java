@@ -1,7 +1,7 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.ending.ExpiryRecord;
-import io.murmur.protocol.ending.KeyExpirer;
+import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;

@@ -1,6 +1,6 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.ending.KeyExpirer;
+import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
@@ -74,7 +74,9 @@ final class Watermarks implements KeyExpirer.Completeness {
      * discarded.
      */
     long forRepair(DatagramReader header, Scope reach) {
-        return reach == Scope.GROUP || (settled() && extension.allGroupsReachable()) ? observe(header) : forMerge(header, reach);
+        return reach == Scope.GROUP || (settled() && extension.allGroupsReachable())
+                ? observe(header)
+                : forMerge(header, reach);
     }
 
     private long observe(DatagramReader header) {

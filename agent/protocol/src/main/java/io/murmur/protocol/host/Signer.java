@@ -1,8 +1,8 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.DeferredSeal;
+import io.murmur.protocol.state.Entry;
 import org.jspecify.annotations.Nullable;
 
 /** Seals (signs) the entries of one owner. */

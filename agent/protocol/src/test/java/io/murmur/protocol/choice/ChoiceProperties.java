@@ -73,8 +73,10 @@ class ChoiceProperties {
     void selectsTheHighestScores(@ForAll Random random, @ForAll @IntRange(min = 1, max = 59) int count) {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
-        List<RankedAgent> all = AgentSelector.of(members, conditions::get, new SelectionRequest(60, BY_BOTH, false, ""));
-        List<RankedAgent> chosen = AgentSelector.of(members, conditions::get, new SelectionRequest(count, BY_BOTH, false, ""));
+        List<RankedAgent> all =
+                AgentSelector.of(members, conditions::get, new SelectionRequest(60, BY_BOTH, false, ""));
+        List<RankedAgent> chosen =
+                AgentSelector.of(members, conditions::get, new SelectionRequest(count, BY_BOTH, false, ""));
         assertEquals(all.subList(0, count), chosen);
         assertTrue(chosen.getLast().score() >= all.get(count).score());
     }
@@ -82,8 +84,8 @@ class ChoiceProperties {
     @Property(tries = 200)
     void zoneSpreadingIsEvenAcrossRegions(@ForAll Random random, @ForAll @IntRange(min = 1, max = 15) int each) {
         List<Member> members = members(60, 4);
-        List<RankedAgent> chosen =
-                AgentSelector.of(members, conditions(members, random)::get, new SelectionRequest(4 * each, BY_BOTH, true, ""));
+        List<RankedAgent> chosen = AgentSelector.of(
+                members, conditions(members, random)::get, new SelectionRequest(4 * each, BY_BOTH, true, ""));
         Map<String, Integer> regions = new HashMap<>();
         chosen.forEach(
                 candidate -> regions.merge(candidate.member().zone().label().substring(0, 8), 1, Integer::sum));
@@ -121,7 +123,8 @@ class ChoiceProperties {
         assertEquals(0, chosen.get(2).score());
         assertEquals(
                 1,
-                AgentSelector.of(members.subList(0, 1), conditions::get, request).size());
+                AgentSelector.of(members.subList(0, 1), conditions::get, request)
+                        .size());
     }
 
     @Example

@@ -36,7 +36,8 @@ class BackPressureTest {
         assertTrue(rejected > 0);
         assertEquals(
                 rejected,
-                swarm.history().count(Event.WriteRejected.class, rejection -> rejection.reason() == WriteRejection.BUSY));
+                swarm.history()
+                        .count(Event.WriteRejected.class, rejection -> rejection.reason() == WriteRejection.BUSY));
         assertTrue(swarm.until(swarm::agrees, 20 * SECOND));
         assertEquals(accepted.size(), swarm.agent(4).state().size());
         assertTrue(swarm.put(0, "later", "v") instanceof Outcome.Written, "it may write again");

@@ -114,8 +114,7 @@ class ContentFetcherProperties {
         swarm.act(7, agent -> assertTrue(agent.fetch(swarm.nowNanos(), reference)));
         assertTrue(swarm.until(() -> fetched(swarm) == 1, 60 * SECOND), "within a minute");
         assertEquals(
-                1,
-                swarm.history().count(Event.ContentFetched.class, new Event.ContentFetched(hash, content)::equals));
+                1, swarm.history().count(Event.ContentFetched.class, new Event.ContentFetched(hash, content)::equals));
     }
 
     @Property(tries = 20)

@@ -201,7 +201,8 @@ class DisseminationTest {
                 .filter(sending -> sending.datagram().messages().stream().noneMatch(DisseminationTest::probes))
                 .toList();
         long opened = gossip.stream().filter(DisseminationTest::opens).count();
-        long ended = swarm.history().count(Event.ExchangeCompleted.class, end -> end.agreement() == Event.Agreement.SAME);
+        long ended =
+                swarm.history().count(Event.ExchangeCompleted.class, end -> end.agreement() == Event.Agreement.SAME);
         assertTrue(opened > 8);
         assertTrue(Math.abs(2 * opened - gossip.size()) <= 1);
         assertTrue(opened - ended <= 1);
@@ -264,7 +265,8 @@ class DisseminationTest {
         Swarm swarm = Swarm.of(5, Settings.lan(), 19);
         swarm.put(0, "key", "value");
         swarm.run(SECOND);
-        assertTrue(swarm.history().count(Event.RoundStarted.class, round -> round.contacts() == 4 && round.rumours() == 1)
+        assertTrue(swarm.history()
+                        .count(Event.RoundStarted.class, round -> round.contacts() == 4 && round.rumours() == 1)
                 > 0);
     }
 }

@@ -165,8 +165,10 @@ class GroupsTest {
         swarm.put(0, "key", new byte[9], Scope.GROUP);
         swarm.link(0, 1);
         swarm.run(SECOND);
-        Event.ExchangeCompleted ended =
-                swarm.history().events(Event.ExchangeCompleted.class).findFirst().orElseThrow();
+        Event.ExchangeCompleted ended = swarm.history()
+                .events(Event.ExchangeCompleted.class)
+                .findFirst()
+                .orElseThrow();
         assertEquals(Event.Agreement.SAME, ended.agreement());
         assertEquals(Swarm.member(1).id(), ended.peer());
         assertTrue(ended.durationNanos() > 0 && ended.durationNanos() < 2 * MILLI);

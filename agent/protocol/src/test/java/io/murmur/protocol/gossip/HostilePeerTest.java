@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.state.Entry;
@@ -94,7 +94,8 @@ class HostilePeerTest {
         Entry genuine = rig.entry(2, "key", "value", 0);
         assertIgnored(IgnoreReason.FORGED, genuine.sealed(new byte[0]));
         assertIgnored(
-                IgnoreReason.FORGED, genuine.sealed(rig.entry(3, "key", "value", 0).seal()));
+                IgnoreReason.FORGED,
+                genuine.sealed(rig.entry(3, "key", "value", 0).seal()));
         rig.receive(1, new Message.Push(0, genuine));
         assertIgnored(IgnoreReason.DUPLICATE, genuine.sealed(new byte[5]));
         assertNotNull(rig.agent().state().get(genuine.key()));

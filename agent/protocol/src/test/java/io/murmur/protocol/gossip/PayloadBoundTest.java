@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;

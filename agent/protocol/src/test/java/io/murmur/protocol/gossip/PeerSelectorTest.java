@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;

@@ -47,7 +47,8 @@ class QueryResponsesTest {
         rig.receive(2, new Message.Chunk(QUERY.responseId(from), 0, 0, Bytes.NONE));
         rig.receive(2, new Message.Chunk(QUERY.responseId(from), RESPONSE.length(), 0, RESPONSE));
         assertEquals(
-                List.of(new QueryResponses.Received(QUERY.responseId(from), from, RESPONSE)), rig.events(QueryResponses.Received.class));
+                List.of(new QueryResponses.Received(QUERY.responseId(from), from, RESPONSE)),
+                rig.events(QueryResponses.Received.class));
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.HybridClock;
 import io.murmur.protocol.state.Limits;

@@ -59,7 +59,8 @@ class BoundsTest {
     @Test
     void pingRequestsUseBoundedMemory() {
         for (int i = 0; i < 6_000; i++) {
-            rig.receive(1, new Message.PingRequest(i, i, Swarm.address(i % 200)), new Message.Ack(i), new Message.Nack(i));
+            rig.receive(
+                    1, new Message.PingRequest(i, i, Swarm.address(i % 200)), new Message.Ack(i), new Message.Nack(i));
             if (i % 1_000 == 0) {
                 rig.run(100 * MILLI).sent();
                 rig.host().takeEvents();

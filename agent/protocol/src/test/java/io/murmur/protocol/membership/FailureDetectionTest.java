@@ -148,8 +148,9 @@ class FailureDetectionTest {
         swarm.network().only((from, to) -> !(from + to == 3 && from * to == 2));
         swarm.run(120 * SECOND);
         assertEquals(0, deaths(swarm));
-        assertTrue(swarm.history().count(Event.ProbeCompleted.class, end -> end.outcome() == Event.ProbeOutcome.INDIRECT)
-                > 10);
+        assertTrue(
+                swarm.history().count(Event.ProbeCompleted.class, end -> end.outcome() == Event.ProbeOutcome.INDIRECT)
+                        > 10);
         assertEquals(
                 0,
                 swarm.history()

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.bench;
 
-import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.AgentCondition;
-import io.murmur.protocol.choice.SelectionRequest;
+import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
+import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;

@@ -27,7 +27,8 @@ final class Discovery {
     private final Millis found = new Millis();
     private final Millis gone = new Millis();
 
-    void measure(int agents, int runs) throws SocketException, InterruptedException, ConfigException, RegistrationException {
+    void measure(int agents, int runs)
+            throws SocketException, InterruptedException, ConfigException, RegistrationException {
         for (int i = 0; i < agents; i++) {
             catalogues.add(new Catalogue());
         }

@@ -2,7 +2,7 @@ package io.murmur.sidecar.admin;
 
 import io.murmur.hierarchical.group.Census;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;

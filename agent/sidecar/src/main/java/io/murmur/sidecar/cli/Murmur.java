@@ -217,7 +217,9 @@ public final class Murmur implements Runnable {
                     case JsonException e ->
                         failed(
                                 err,
-                                new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent: " + e.getMessage()));
+                                new Failure(
+                                        Failure.NEGATIVE,
+                                        "the response is not from a Murmur agent: " + e.getMessage()));
                     case OutputException e -> unwritable(err, e);
                     default -> throw exception;
                 })

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.event;
 
-import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.event.SwarmEvent;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;

@@ -19,8 +19,8 @@ import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.service.TagRoutes;
 import io.murmur.sidecar.service.TagMatcher;
+import io.murmur.sidecar.service.TagRoutes;
 import io.murmur.sidecar.swarm.Counts;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
@@ -53,8 +53,9 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
                         .writesEntries()
                         .problems(EVENTS),
                 Route.post("/v1/queries/{name}", queries::query)
-                        .summary("Queries the running agents and collects their responses. The body is the payload, up to"
-                                + " 512 bytes.")
+                        .summary(
+                                "Queries the running agents and collects their responses. The body is the payload, up to"
+                                        + " 512 bytes.")
                         .parameters(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
                         .binaryRequestBody()
                         .responds(QueryDocument.class)

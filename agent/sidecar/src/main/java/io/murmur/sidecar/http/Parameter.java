@@ -1,7 +1,7 @@
 package io.murmur.sidecar.http;
 
 import io.murmur.config.ConfigDuration;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

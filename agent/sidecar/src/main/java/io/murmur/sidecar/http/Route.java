@@ -91,7 +91,8 @@ public record Route(
 
     /** Sets the allowed parameters. */
     public Route parameters(Parameter... these) {
-        return new Route(method, path, role, summary, List.of(these), requestBody, responses, events, problems, handler);
+        return new Route(
+                method, path, role, summary, List.of(these), requestBody, responses, events, problems, handler);
     }
 
     /** Declares a JSON request body. */
@@ -122,12 +123,23 @@ public record Route(
     private Route responds(Response added) {
         List<Response> all = new ArrayList<>(responses);
         all.add(added);
-        return new Route(method, path, role, summary, parameters, requestBody, List.copyOf(all), events, problems, handler);
+        return new Route(
+                method, path, role, summary, parameters, requestBody, List.copyOf(all), events, problems, handler);
     }
 
     /** Adds a 200 response that streams these events. */
     public Route responds(Event... these) {
-        return new Route(method, path, role, summary, parameters, requestBody, responses, List.of(these), problems, handler)
+        return new Route(
+                        method,
+                        path,
+                        role,
+                        summary,
+                        parameters,
+                        requestBody,
+                        responses,
+                        List.of(these),
+                        problems,
+                        handler)
                 .responds(200, "text/event-stream", null);
     }
 

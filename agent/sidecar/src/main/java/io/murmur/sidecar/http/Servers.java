@@ -73,7 +73,9 @@ public final class Servers implements AutoCloseable {
             // DNS rebinding cannot reach a Unix socket, so any host name is allowed
             RequestGuard guard = new RequestGuard(config.bodyMax().intBytes(), true, List::of);
             socket = SocketServer.start(
-                    Path.of(config.socket()), config.socketPermissions(), context(table, guard, access.forUnixSocket()));
+                    Path.of(config.socket()),
+                    config.socketPermissions(),
+                    context(table, guard, access.forUnixSocket()));
         }
     }
 

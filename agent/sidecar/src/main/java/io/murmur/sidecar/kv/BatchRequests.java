@@ -4,8 +4,8 @@ import static io.murmur.sidecar.http.Parameter.PREFIX;
 import static io.murmur.sidecar.http.Parameter.SCOPE;
 import static io.murmur.sidecar.http.Parameter.WRITERS;
 
-import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.BatchOutcome;
+import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.kv;
 
 import io.murmur.protocol.agent.EntryDraft;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;

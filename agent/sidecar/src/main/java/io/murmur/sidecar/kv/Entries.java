@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
@@ -271,8 +271,7 @@ public final class Entries {
         return await(future, TIMEOUT_SECONDS);
     }
 
-    private static <T extends @Nullable Object> T await(CompletableFuture<T> future, long seconds)
-            throws ApiException {
+    private static <T extends @Nullable Object> T await(CompletableFuture<T> future, long seconds) throws ApiException {
         try {
             return future.get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {

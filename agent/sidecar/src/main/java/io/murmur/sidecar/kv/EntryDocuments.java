@@ -7,7 +7,7 @@ import static io.murmur.sidecar.http.Encodings.hex;
 import static io.murmur.sidecar.http.Encodings.lower;
 import static io.murmur.sidecar.http.Encodings.utf8OrNull;
 
-import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;

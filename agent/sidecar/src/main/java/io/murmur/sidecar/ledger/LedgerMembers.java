@@ -68,8 +68,8 @@ final class LedgerMembers implements LedgerSwarm {
     public List<LedgerSwarm.Announced> agents() {
         View view = node.view();
         List<Entry> cards = gossip.entries(view, LedgerGossip.CARD);
-        cards.removeIf(
-                card -> card.owner() == node.self().id() && !view.isVisible(card)); // makes the ledger announce it again
+        cards.removeIf(card ->
+                card.owner() == node.self().id() && !view.isVisible(card)); // makes the ledger announce it again
         cards.sort(Comparator.comparing((Entry card) -> isAlive(view, card)).thenComparingLong(Entry::version));
         Map<String, LedgerSwarm.Announced> byName = new TreeMap<>();
         for (Entry card : cards) {

@@ -2,7 +2,7 @@ package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;

@@ -33,7 +33,8 @@ public interface Condition {
         if (!equals(NONE)) {
             State state = scope == Scope.AGENT ? agent.home() : agent.state();
             Entry entry = state.get(scope, key, new Hasher());
-            Entry visible = entry == null || entry.isTombstone() || agent.expiries().isExpired(entry) ? null : entry;
+            Entry visible =
+                    entry == null || entry.isTombstone() || agent.expiries().isExpired(entry) ? null : entry;
             if (!holds(visible)) {
                 throw new Unmet(visible, draft);
             }

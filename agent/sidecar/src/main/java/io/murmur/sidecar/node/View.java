@@ -2,7 +2,7 @@ package io.murmur.sidecar.node;
 
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;

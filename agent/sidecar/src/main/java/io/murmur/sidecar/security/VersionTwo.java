@@ -83,7 +83,8 @@ final class VersionTwo {
     }
 
     /** Decrypts a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain}, stamp first. */
-    OpenResult open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain) throws GeneralSecurityException {
+    OpenResult open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain)
+            throws GeneralSecurityException {
         long saltLow = (long) Gcm.LONGS.get(bytes, offset + SALT_AT + 8);
         Sender sender = new Sender(key.id(), (long) Gcm.LONGS.get(bytes, offset + SALT_AT), saltLow);
         long count = (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;

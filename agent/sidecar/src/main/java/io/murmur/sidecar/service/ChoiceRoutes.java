@@ -1,9 +1,9 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.protocol.choice.AgentSelector;
-import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
+import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The route that chooses agents for a task. */
 public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
-    private static final Parameter COUNT =
-            new Parameter("count", false, "The number of agents to choose.", new Range(1, SelectionRequest.COUNT_MAX), "1");
+    private static final Parameter COUNT = new Parameter(
+            "count", false, "The number of agents to choose.", new Range(1, SelectionRequest.COUNT_MAX), "1");
     private static final Parameter BY = Parameter.query(
             "by",
             "The ranking criteria: `load`, `latency` or both, comma-separated and optionally weighted, such as"

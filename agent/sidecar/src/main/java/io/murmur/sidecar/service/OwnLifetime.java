@@ -1,7 +1,7 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.Config;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.sidecar.publish.Publisher;
 import java.time.Duration;
 

@@ -252,7 +252,8 @@ public final class Services implements Feature {
         List<ServiceSpec> all = new ArrayList<>(config.services().register());
         if (config.services().metrics()) {
             HostPort endpoint = HostPort.parse(config.telemetry().prometheus());
-            boolean wildcard = List.of("0.0.0.0", "::").contains(endpoint.host()) || !IpLiteral.isAddress(endpoint.host());
+            boolean wildcard =
+                    List.of("0.0.0.0", "::").contains(endpoint.host()) || !IpLiteral.isAddress(endpoint.host());
             all.add(new ServiceSpec(
                     AGENTS, "", wildcard ? "" : endpoint.host(), endpoint.port(), Tags.NONE, ServiceSpec.NONE.check()));
         }

@@ -104,6 +104,11 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
     private ApiResponse watchLeader(Trees trees) throws ApiException {
         trees.leadership(); // throws in a flat swarm, which has no leader
         long heartbeatNanos = node.config().api().heartbeat().nanos();
-        return LatestValueStream.response("leader", heartbeatNanos, node::addLeadershipListener, node::removeLeadershipListener, trees::leaderSnapshot);
+        return LatestValueStream.response(
+                "leader",
+                heartbeatNanos,
+                node::addLeadershipListener,
+                node::removeLeadershipListener,
+                trees::leaderSnapshot);
     }
 }

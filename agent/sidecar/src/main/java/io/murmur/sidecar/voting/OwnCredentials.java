@@ -4,7 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.hierarchical.voting.chain.Passports;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.authority.AuthorityKey;

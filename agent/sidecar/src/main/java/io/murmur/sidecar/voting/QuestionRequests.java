@@ -176,8 +176,8 @@ final class QuestionRequests {
             String author = Encodings.hex(asked.author());
             throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it"));
         }
-        Optional<Bytes> withdrawal = Entries.await(
-                node.decide((decisions, now) -> Optional.ofNullable(decisions.cancellation(asked.id()))));
+        Optional<Bytes> withdrawal =
+                Entries.await(node.decide((decisions, now) -> Optional.ofNullable(decisions.cancellation(asked.id()))));
         if (withdrawal.isEmpty()) {
             throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result preceded the cancellation"));
         }

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.watch;
 
-import io.murmur.protocol.ending.ExpiryRecord;
-import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -63,7 +63,8 @@ public final class Watch implements ChangeStream {
             return entry.scope() == scope
                     && prefixes.matches(entry.keyBytes())
                     && (change.expired() || !ends.get().isExpired(entry)) // it may have arrived already expired
-                    && !(prefixes.isUnfiltered() && (ExpiryRecord.is(entry) || (!internal && Entries.isReserved(entry))));
+                    && !(prefixes.isUnfiltered()
+                            && (ExpiryRecord.is(entry) || (!internal && Entries.isReserved(entry))));
         }
 
         @Override

@@ -10,7 +10,7 @@ import static io.murmur.sidecar.http.Parameter.WRITERS;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
-import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;

@@ -11,7 +11,7 @@ export const REMEDIES = {
   passport: ['Have the authority issue a new passport, and replace the old file with it.', ['health']],
   tokens: ['Fix the tokens file. The agent reloads it automatically.', ['health']],
   certificate: ['Renew the certificate or fix its files. The agent reloads them automatically.', ['health']],
-  ledger: ['Check which shard lacks a leader, a member or space.', ['ledger status']],
+  ledger: ['Check which shard lacks a leader, a member or space.', ['ledger', 'status']],
   audit: ['Free disk space, or fix the permissions of the audit file.', ['health']],
   quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],
 };

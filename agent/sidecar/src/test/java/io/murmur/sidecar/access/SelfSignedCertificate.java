@@ -23,7 +23,8 @@ public record SelfSignedCertificate(Path certificate, Path key) {
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     /** Generates a certificate that is valid for {@code days} days from {@code from}, an offset such as {@code -1d}. */
-    public static SelfSignedCertificate of(Path directory, String name, String algorithm, String from, int days) throws Exception {
+    public static SelfSignedCertificate of(Path directory, String name, String algorithm, String from, int days)
+            throws Exception {
         Path store = directory.resolve(name + ".p12");
         Files.deleteIfExists(store);
         // the defaults take seconds, and this store is read only once

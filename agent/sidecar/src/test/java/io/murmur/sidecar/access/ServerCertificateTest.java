@@ -92,7 +92,8 @@ class ServerCertificateTest {
         assertRejected("does not match the certificate", new SelfSignedCertificate(one.certificate(), other.key()));
         assertRejected("does not exist", new SelfSignedCertificate(directory.resolve("none"), one.key()));
         assertRejected(
-                "contains no certificate", new SelfSignedCertificate(Files.writeString(directory.resolve("empty"), ""), one.key()));
+                "contains no certificate",
+                new SelfSignedCertificate(Files.writeString(directory.resolve("empty"), ""), one.key()));
         Path old = Files.writeString(directory.resolve("old.key"), "-----BEGIN EC PRIVATE KEY-----\n");
         Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-------"));
         assertRejected("openssl pkcs8", new SelfSignedCertificate(one.certificate(), old));
@@ -110,7 +111,8 @@ class ServerCertificateTest {
                 .getOctets();
         Files.writeString(
                 files.key(),
-                "\uFEFF" + SelfSignedCertificate.pem(algorithm + " PRIVATE KEY", older) + Files.readString(files.certificate()));
+                "\uFEFF" + SelfSignedCertificate.pem(algorithm + " PRIVATE KEY", older)
+                        + Files.readString(files.certificate()));
 
         assertEquals(pair, PemFiles.pair(files.key(), files.key()));
     }

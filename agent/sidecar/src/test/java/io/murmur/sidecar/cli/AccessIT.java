@@ -110,8 +110,8 @@ class AccessIT {
         assertTrue(startError("enabled: false, socket: '" + file + "'").contains("is not a socket"));
         assertEquals("a letter", Files.readString(file));
         String nowhere = directory.resolve("none/api.sock").toString();
-        assertTrue(
-                startError("enabled: false, socket: '" + nowhere + "'").startsWith("api.socket: not a writable directory"));
+        assertTrue(startError("enabled: false, socket: '" + nowhere + "'")
+                .startsWith("api.socket: not a writable directory"));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.http;
 
 import io.murmur.config.HostPort;
-import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;

@@ -70,7 +70,8 @@ class BackupCommandsIT {
                     .contains("margin of 5000"));
             assertEquals(keys * BALANCE, listedSum(agents));
             assertEquals(1, agents.at("ada", "ledger get later").code());
-            assertEquals(4, agents.at("ada", "ledger erase").assertSuccess().lines().count());
+            assertEquals(
+                    4, agents.at("ada", "ledger erase").assertSuccess().lines().count());
         }
     }
 
@@ -91,8 +92,11 @@ class BackupCommandsIT {
                 FramedFiles.list(folder.resolve("old/ada/ledger/shards"), "").getLast();
         Files.move(lost, folder.resolve("elsewhere"));
         assertFails(1, "shard 2 has no usable copy", CommandResult.of("ledger", "recover", file, from));
-        assertTrue(CommandResult.of("ledger", "backup", "--verify", file).assertSuccess().contains("300 keys"));
-        report = CommandResult.of("ledger", "recover", file, from, "--allow-missing").assertSuccess();
+        assertTrue(CommandResult.of("ledger", "backup", "--verify", file)
+                .assertSuccess()
+                .contains("300 keys"));
+        report = CommandResult.of("ledger", "recover", file, from, "--allow-missing")
+                .assertSuccess();
         assertTrue(report.contains("shard 2: no usable copy") && !report.contains("300 keys"), report);
     }
 

@@ -91,8 +91,8 @@ class BesideEtcdIT {
     }
 
     private String leadingAgent() {
-        String status =
-                CommandResult.of("ledger", "status", "--json", "--api=" + apis.getFirst()).out();
+        String status = CommandResult.of("ledger", "status", "--json", "--api=" + apis.getFirst())
+                .out();
         return apis.get(NAMES.indexOf(Json.read(status, LedgerStatusDocument.class)
                 .shards()
                 .getFirst()

@@ -3,8 +3,8 @@ package io.murmur.sidecar.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.ledger.api.LedgerSwarm;
-import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.placement.MemberRecord;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
 import java.util.HexFormat;

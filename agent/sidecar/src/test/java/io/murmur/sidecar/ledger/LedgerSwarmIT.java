@@ -209,7 +209,8 @@ class LedgerSwarmIT {
     @Order(Integer.MAX_VALUE)
     void aDeadAgentLosesItsLocksAndAMinorityServesNoReads() throws Exception {
         Path pid = folder.resolve("pid");
-        CompletableFuture<CommandResult> holder = lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
+        CompletableFuture<CommandResult> holder =
+                lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
         receiver.await("the command runs", () -> pid.toFile().length() > 0);
         assertEquals(1, swarm.at("ada", "lock --wait=0s chief", "--", "true").code());
 

@@ -105,7 +105,8 @@ class LedgerWatchIT {
     void theCommandReconnectsAfterSilenceAndEndsIfThatFails() throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             CompletableFuture<CommandResult> command = CompletableFuture.supplyAsync(
-                    () -> CommandResult.of("ledger", "watch", "--idle-timeout=2s", "--api=127.0.0.1:" + frozen.getLocalPort()),
+                    () -> CommandResult.of(
+                            "ledger", "watch", "--idle-timeout=2s", "--api=127.0.0.1:" + frozen.getLocalPort()),
                     Thread::startVirtualThread);
             try (Socket first = frozen.accept()) {
                 first.getOutputStream()

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WithoutLedgerIT {
     private static final Pattern LEDGER_CLASS = Pattern.compile(
-            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Cards|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
+            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Members|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
     @Test
     void anAgentWithoutTheLedgerLoadsNoneOfItsClasses(@TempDir Path folder) throws Exception {
@@ -33,7 +33,9 @@ class WithoutLedgerIT {
                 "-Xlog:class+load:file=classes:none");
         try (Program agent = Launched.start(folder, "ada", settings, "--bind=127.0.0.1:0", "--api=" + api)) {
             agent.awaitOk(URI.create("http://" + api + "/v1/health"));
-            assertTrue(CommandResult.of("ledger", "get", "key", "--api=" + api).err().contains("set ledger.bind"));
+            assertTrue(CommandResult.of("ledger", "get", "key", "--api=" + api)
+                    .err()
+                    .contains("set ledger.bind"));
             agent.stop();
         }
 

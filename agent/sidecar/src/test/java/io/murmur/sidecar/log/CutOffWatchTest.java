@@ -2,7 +2,7 @@ package io.murmur.sidecar.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.protocol.ending.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;

@@ -27,14 +27,21 @@ class ArchitecturePageTest {
 
     /** Modules that are not listed here come last. */
     private static final List<String> MODULES = List.of(
-            "agent/protocol", "hierarchical", "agent/telemetry", "agent/config", "agent/ledger", "agent/sidecar", "sim", "agent/client");
+            "agent/protocol",
+            "hierarchical",
+            "agent/telemetry",
+            "agent/config",
+            "agent/ledger",
+            "agent/sidecar",
+            "sim",
+            "agent/client");
 
     private record Package(String name, String summary, Set<String> imports) {}
 
     @Test
     void everyPackageIsListedAfterThoseItUses() throws IOException {
-        Map<String, List<Package>> modules = new TreeMap<>(
-                (a, b) -> rank(a) == rank(b) ? a.compareTo(b) : Integer.compare(rank(a), rank(b)));
+        Map<String, List<Package>> modules =
+                new TreeMap<>((a, b) -> rank(a) == rank(b) ? a.compareTo(b) : Integer.compare(rank(a), rank(b)));
         for (Path info : introductions()) {
             String[] parts = Page.root().relativize(info.getParent()).toString().split(MAIN, 2);
             modules.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(read(parts[1].replace('/', '.'), info));
@@ -56,9 +63,13 @@ class ArchitecturePageTest {
         // only the sources, because a parallel build is writing to the target directories
         for (String top : List.of("agent", "hierarchical", "sim", "telemetry-schema")) {
             try (Stream<Path> pom = Files.find(Page.root().resolve(top), 2, (path, _) -> path.endsWith("pom.xml"))) {
-                for (Path sources : pom.map(file -> file.resolveSibling("src/main/java")).filter(Files::exists).toList()) {
+                for (Path sources : pom.map(file -> file.resolveSibling("src/main/java"))
+                        .filter(Files::exists)
+                        .toList()) {
                     try (Stream<Path> files = Files.walk(sources)) {
-                        files.filter(file -> file.endsWith("package-info.java")).sorted().forEach(found::add);
+                        files.filter(file -> file.endsWith("package-info.java"))
+                                .sorted()
+                                .forEach(found::add);
                     }
                 }
             }
@@ -67,7 +78,8 @@ class ArchitecturePageTest {
     }
 
     private static Package read(String name, Path info) throws IOException {
-        Matcher summary = SUMMARY.matcher(Files.readString(info).replaceAll("\\s*\n \\*(?!/)\\s*", " ").replace('\n', ' '));
+        Matcher summary = SUMMARY.matcher(
+                Files.readString(info).replaceAll("\\s*\n \\*(?!/)\\s*", " ").replace('\n', ' '));
         assertTrue(summary.find(), name + " has no introduction");
         Set<String> imports = new TreeSet<>();
         try (Stream<Path> files = Files.list(info.getParent())) {
@@ -86,7 +98,9 @@ class ArchitecturePageTest {
             List<Package> layer = left.stream()
                     .filter(one -> left.stream().noneMatch(other -> one.imports.contains(other.name)))
                     .toList();
-            assertFalse(layer.isEmpty(), () -> "a cycle among " + left.stream().map(Package::name).toList());
+            assertFalse(
+                    layer.isEmpty(),
+                    () -> "a cycle among " + left.stream().map(Package::name).toList());
             ordered.addAll(layer);
             left.removeAll(layer);
         }

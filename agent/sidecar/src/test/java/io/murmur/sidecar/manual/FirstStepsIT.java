@@ -1,16 +1,16 @@
 package io.murmur.sidecar.manual;
 
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
-import java.nio.file.Files;
-import java.util.List;
-import io.murmur.protocol.manual.Page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.manual.Page;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,15 +60,20 @@ class FirstStepsIT {
     @Timeout(600)
     void recipes() throws Exception {
         String page = "docs/guides/recipes.md";
-        for (MatchResult script : SCRIPT.matcher(Files.readString(Page.root().resolve(page))).results().toList()) {
+        for (MatchResult script : SCRIPT.matcher(Files.readString(Page.root().resolve(page)))
+                .results()
+                .toList()) {
             Files.writeString(folder.resolve(script.group(1)), script.group(2));
         }
         // all recipes use the agent that the page starts first
-        List<Listing.Command> commands = Listing.of(page).stream().flatMap(part -> part.commands().stream()).toList();
+        List<Listing.Command> commands = Listing.of(page).stream()
+                .flatMap(part -> part.commands().stream())
+                .toList();
         try (Newcomer newcomer = new Newcomer(folder)) {
             Map<String, String> printed = newcomer.follow(new Listing(page, commands));
             assertEquals("on\n", printed.get("./murmur get flags/dark-mode"));
-            assertTrue(String.valueOf(printed.get("./murmur service find worker")).contains(":9000"));
+            assertTrue(
+                    String.valueOf(printed.get("./murmur service find worker")).contains(":9000"));
             assertEquals("42\n", printed.get("./murmur ledger get jobs/next"));
         }
     }

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.manual;
 
-import io.murmur.sidecar.health.Trouble;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.manual.Page;
+import io.murmur.sidecar.health.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -49,7 +49,9 @@ class DurabilityTest {
                             CompletionException.class,
                             () -> always.acknowledge(written).join())
                     .getCause();
-            assertTrue(assertInstanceOf(NotPersistedException.class, failure).toString().contains("No space left on device"));
+            assertTrue(assertInstanceOf(NotPersistedException.class, failure)
+                    .toString()
+                    .contains("No space left on device"));
             assertNull(always.rejection());
             assertEquals(
                     written,

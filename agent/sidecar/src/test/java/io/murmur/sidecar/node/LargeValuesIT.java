@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.murmur.config.Sockets;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;

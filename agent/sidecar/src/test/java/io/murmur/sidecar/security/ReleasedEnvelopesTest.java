@@ -24,8 +24,8 @@ class ReleasedEnvelopesTest {
     })
     void opensADatagramOfAReleasedAgent(int version, long sentMillis, String sealed) {
         Keyring keyring = Keyring.of("fixture", List.of(Base64.getEncoder().encodeToString(KEY)));
-        Envelope receiver =
-                new Envelope(keyring, new Envelope.Settings(1, 1_200, 16), new SecureRandom(), () -> 1_797_552_000_000L);
+        Envelope receiver = new Envelope(
+                keyring, new Envelope.Settings(1, 1_200, 16), new SecureRandom(), () -> 1_797_552_000_000L);
         byte[] bytes = HexFormat.of().parseHex(sealed);
         assertEquals(OpenResult.OPENED, receiver.open(bytes, 0, bytes.length));
         assertEquals(version, receiver.version());

@@ -212,7 +212,8 @@ class ChainIT {
                 + Prometheus.encoded("murmur_gossip_propagation_delay_seconds_bucket");
         prometheus.program().await("an exemplar of an exported trace", () -> {
             writeAgain();
-            Set<String> received = receiver.spans().stream().map(ReceivedSpan::trace).collect(Collectors.toSet());
+            Set<String> received =
+                    receiver.spans().stream().map(ReceivedSpan::trace).collect(Collectors.toSet());
             return prometheus.get(queried).findValuesAsText("trace_id").stream().anyMatch(received::contains);
         });
     }

@@ -158,7 +158,7 @@ public final class OtlpReceiver implements AutoCloseable {
                 .forEach(all -> all.getScopeLogsList().forEach(scope -> logs.addAll(scope.getLogRecordsList())));
     }
 
-    private void validate(List<io.murmur.schema.live.Told> samples) {
+    private void validate(List<io.murmur.schema.live.ReceivedSample> samples) {
         samples.stream()
                 .flatMap(sample ->
                         CHECKER.check(sample.sample(), sample.resource()).all())

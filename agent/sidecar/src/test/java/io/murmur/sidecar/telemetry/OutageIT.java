@@ -56,7 +56,8 @@ class OutageIT {
     private static void awaitShown(Program run, URI shown, String series) throws Exception {
         Pattern pattern = Pattern.compile(series);
         run.await(
-                series, () -> pattern.matcher(ObservedSwarm.get(shown, "text/plain")).find());
+                series,
+                () -> pattern.matcher(ObservedSwarm.get(shown, "text/plain")).find());
     }
 
     /** Writes until a trace arrives, because new spans are dropped while the queue is still full. */

@@ -171,11 +171,7 @@ class VotingIT {
             String file = swarm.passport(1).toString().replace(".passport", ".revocation");
             assertTrue(output.endsWith("murmur revoke " + file), output);
             assertRejected(
-                    swarm,
-                    0,
-                    "Invalid request",
-                    "revoke",
-                    swarm.passport(1).toString());
+                    swarm, 0, "Invalid request", "revoke", swarm.passport(1).toString());
             String id = HexFormat.of().toHexDigits(swarm.node(1).self().id());
             assertEquals("the passport of agent " + id + " is revoked", swarm.succeedAt(0, "revoke", file));
             swarm.await(() -> swarm.nodes().stream()
@@ -219,11 +215,7 @@ class VotingIT {
             assertRejected(swarm, 0, "There are no voters yet", "propose", "anything", "--until=1m");
             assertRejected(swarm, 0, "The authority did not sign this", "found", forged.toString());
             assertRejected(
-                    swarm,
-                    0,
-                    "Invalid request",
-                    "found",
-                    swarm.authorityFile().toString());
+                    swarm, 0, "Invalid request", "found", swarm.authorityFile().toString());
             String output = swarm.succeedAt(0, "found", founding.toString());
             assertTrue(output.contains("nothing is decided if one voter fails"), output);
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--until=yesterday");
@@ -231,8 +223,7 @@ class VotingIT {
             assertRejected(swarm, 0, "Invalid request: text", "propose", "caf\uFFFD", "--until=1m");
             String id = swarm.ask(3, "roll out v2");
             assertRejected(swarm, 3, "The agent is not a voter", "vote", id, "accept");
-            assertRejected(
-                    swarm, 0, "Invalid request: the choices are: accept, reject", "vote", id, "maybe");
+            assertRejected(swarm, 0, "Invalid request: the choices are: accept, reject", "vote", id, "maybe");
             assertRejected(swarm, 0, "Not found", "vote", "ffffffffffffffffff", "accept");
             assertRejected(swarm, 0, "The key belongs to another agent", "cancel", id);
             swarm.succeedAt(3, "cancel", id);
@@ -337,7 +328,8 @@ class VotingIT {
     }
 
     private static CommandResult verify(VotingSwarm swarm, Path certificate, Path voters) {
-        return CommandResult.of("verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
+        return CommandResult.of(
+                "verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
     }
 
     private static void assertRejected(VotingSwarm swarm, int agent, String why, String... words) {

@@ -116,7 +116,8 @@ public final class Pipeline implements AutoCloseable {
      *
      * @param metrics collected in addition to the SDK's instruments
      */
-    public static Pipeline local(AgentResource agent, SpanProcessor spans, MetricProducer metrics, MetricReader reader) {
+    public static Pipeline local(
+            AgentResource agent, SpanProcessor spans, MetricProducer metrics, MetricReader reader) {
         return of(of(Optional.empty(), agent, List.of(reader), MetricSet.ALL, metrics, _ -> Optional.of(spans)));
     }
 

@@ -28,7 +28,8 @@ public final class Tally {
     @SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted
     public void count(Event event) {
         switch (event) {
-            case Event.ExchangeCompleted e -> add(Cells.EXCHANGES + e.agreement().ordinal(), 1);
+            case Event.ExchangeCompleted e ->
+                add(Cells.EXCHANGES + e.agreement().ordinal(), 1);
             case Event.DigestHandled e -> add(Cells.ANSWERS + e.agreement().ordinal(), 1);
             case Event.EntryApplied _ -> add(Cells.MERGES, 1);
             case Event.EntryIgnored e -> add(Cells.MERGES_IGNORED + e.reason().ordinal(), 1);
@@ -41,7 +42,8 @@ public final class Tally {
             case Event.Throttled _ -> add(Cells.THROTTLES, 1);
             case Event.EntryWritten _ -> add(Cells.WRITES, 1);
             case Event.WriteRejected e -> add(Cells.WRITES_REFUSED + e.reason().ordinal(), 1);
-            case Event.DatagramRejected e -> add(Cells.WIRE_REFUSALS + e.reason().ordinal(), 1);
+            case Event.DatagramRejected e ->
+                add(Cells.WIRE_REFUSALS + e.reason().ordinal(), 1);
             case Event.TombstonesCollected e -> collected(e);
             case Event.ContentFetched e -> fetched(e);
             case Event.ContentMissing _ -> add(Cells.FETCHES_MISSING, 1);

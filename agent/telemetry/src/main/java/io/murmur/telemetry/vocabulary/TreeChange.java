@@ -48,7 +48,8 @@ public final class TreeChange {
             case ElectionEvent.BecamePreCandidate e -> step(ChangeType.CANDIDACY, level, group, e.term());
             case ElectionEvent.BecameCandidate e -> step(ChangeType.CANDIDACY, level, group, e.term());
             case ElectionEvent.LeaseAcquired e -> step(ChangeType.LEASE, level, group, e.term());
-            case ElectionEvent.LeadershipTransferred e -> step(ChangeType.LEADERSHIP, level, group, e.term(), e.successor());
+            case ElectionEvent.LeadershipTransferred e ->
+                step(ChangeType.LEADERSHIP, level, group, e.term(), e.successor());
             case ElectionEvent.Followed e -> step(ChangeType.FOLLOWING, level, group, e.term(), e.leader());
             case ElectionEvent.Voted e -> step(ChangeType.VOTE, level, group, e.term(), e.candidate());
             case ElectionEvent.Configured _, ElectionEvent.Removed _ ->

@@ -2,8 +2,8 @@ package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
+import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 

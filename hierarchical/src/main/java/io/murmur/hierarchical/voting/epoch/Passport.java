@@ -67,11 +67,14 @@ public record Passport(
     }
 
     /** Checks the signature and the validity period. Returns null if the passport is valid. */
-    public @Nullable ValidationError validate(Bytes authority, long nowMillis, SignatureCheck signatures, Hasher hasher) {
+    public @Nullable ValidationError validate(
+            Bytes authority, long nowMillis, SignatureCheck signatures, Hasher hasher) {
         if (!signatures.verify(authority, subject(hasher), signature)) {
             return ValidationError.FOREIGN;
         }
-        return nowMillis < fromMillis ? ValidationError.EARLY : nowMillis < untilMillis ? null : ValidationError.EXPIRED;
+        return nowMillis < fromMillis
+                ? ValidationError.EARLY
+                : nowMillis < untilMillis ? null : ValidationError.EXPIRED;
     }
 
     private RecordWriter unsigned() {

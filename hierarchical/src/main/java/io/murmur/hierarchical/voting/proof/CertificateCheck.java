@@ -121,7 +121,9 @@ public final class CertificateCheck {
         int choices = question.choices().size();
         boolean named = result.choice() <= choices
                 && IntStream.range(0, voters).allMatch(voter -> result.answer(voter) <= choices);
-        return named ? new Verification.Accepted(decision, question, result) : new Verification.Rejected(RejectionReason.FALSE_COUNT);
+        return named
+                ? new Verification.Accepted(decision, question, result)
+                : new Verification.Rejected(RejectionReason.FALSE_COUNT);
     }
 
     /** Verifies a certificate against an epoch. Returns null if a quorum of its voters signed a consistent block. */

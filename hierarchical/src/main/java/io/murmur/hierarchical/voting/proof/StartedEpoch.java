@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param signedEpoch the epoch, with the authority's signature if it has one
  * @param namedBy the certificate of the block that named it; null for the first epoch
  */
-public record StartedEpoch(SignedEpoch signedEpoch, @Nullable Certificate namedBy) {}
+public record StartedEpoch(
+        SignedEpoch signedEpoch, @Nullable Certificate namedBy) {}

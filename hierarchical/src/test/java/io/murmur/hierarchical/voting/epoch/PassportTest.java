@@ -53,7 +53,10 @@ class PassportTest {
             bad[bit / 8] ^= (byte) (1 << (bit % 8));
             Passport read = Passport.read(Bytes.of(bad));
             assertNotEquals(passport, read);
-            assertEquals(ValidationError.FOREIGN, read == null ? ValidationError.FOREIGN : validate(read, 1_500), "bit " + bit);
+            assertEquals(
+                    ValidationError.FOREIGN,
+                    read == null ? ValidationError.FOREIGN : validate(read, 1_500),
+                    "bit " + bit);
         }
     }
 }

@@ -16,8 +16,8 @@ import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
-import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
 import io.murmur.hierarchical.voting.proof.CertificateCheck.RejectionReason;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -108,7 +108,10 @@ class CertificateCheckTest {
             reasons.add(rejected.why());
         }
         assertTrue(reasons.containsAll(EnumSet.of(
-                RejectionReason.UNREADABLE, RejectionReason.OTHER_AUTHORITY, RejectionReason.FORGED_SIGNATURE, RejectionReason.OTHER_QUESTION)));
+                RejectionReason.UNREADABLE,
+                RejectionReason.OTHER_AUTHORITY,
+                RejectionReason.FORGED_SIGNATURE,
+                RejectionReason.OTHER_QUESTION)));
     }
 
     @Test

@@ -32,11 +32,11 @@ final class OtlpHttp implements AutoCloseable {
     private static final String PROTOBUF = "application/x-protobuf";
 
     private final HttpServer server;
-    private final Consumer<List<Told>> samples;
+    private final Consumer<List<ReceivedSample>> samples;
 
     /** Parses a request body into samples. */
     private interface BodyParser {
-        List<Told> of(byte[] body) throws InvalidProtocolBufferException;
+        List<ReceivedSample> of(byte[] body) throws InvalidProtocolBufferException;
     }
 
     /** Rejects a request with an HTTP status. */
@@ -51,7 +51,7 @@ final class OtlpHttp implements AutoCloseable {
         }
     }
 
-    OtlpHttp(InetSocketAddress address, Executor threads, Consumer<List<Told>> samples) throws IOException {
+    OtlpHttp(InetSocketAddress address, Executor threads, Consumer<List<ReceivedSample>> samples) throws IOException {
         this.samples = samples;
         this.server = HttpServer.create(address, 0);
         server.setExecutor(threads);

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 public final class OtlpSamples {
     private static final Sample.Resource NO_RESOURCE = new Sample.Resource(List.of());
 
-    private final List<Told> received = new ArrayList<>();
+    private final List<ReceivedSample> received = new ArrayList<>();
 
     private OtlpSamples() {}
 
-    public static List<Told> of(ExportMetricsServiceRequest request) {
+    public static List<ReceivedSample> of(ExportMetricsServiceRequest request) {
         OtlpSamples samples = new OtlpSamples();
         for (ResourceMetrics ofResource : request.getResourceMetricsList()) {
             Sample.Resource resource = samples.resource(ofResource.hasResource(), ofResource.getResource());
@@ -46,7 +46,7 @@ public final class OtlpSamples {
         return samples.received;
     }
 
-    public static List<Told> of(ExportTraceServiceRequest request) {
+    public static List<ReceivedSample> of(ExportTraceServiceRequest request) {
         OtlpSamples samples = new OtlpSamples();
         for (ResourceSpans ofResource : request.getResourceSpansList()) {
             Sample.Resource resource = samples.resource(ofResource.hasResource(), ofResource.getResource());
@@ -58,7 +58,7 @@ public final class OtlpSamples {
         return samples.received;
     }
 
-    public static List<Told> of(ExportLogsServiceRequest request) {
+    public static List<ReceivedSample> of(ExportLogsServiceRequest request) {
         OtlpSamples samples = new OtlpSamples();
         for (ResourceLogs ofResource : request.getResourceLogsList()) {
             Sample.Resource resource = samples.resource(ofResource.hasResource(), ofResource.getResource());
@@ -71,7 +71,7 @@ public final class OtlpSamples {
     }
 
     private void add(Sample sample, Sample.Resource resource) {
-        received.add(new Told(sample, resource));
+        received.add(new ReceivedSample(sample, resource));
     }
 
     private Sample.Resource resource(boolean present, Resource resource) {

@@ -40,7 +40,7 @@ public final class OtlpServer implements AutoCloseable {
      * @param grpcPort 0 for any free port
      * @param httpPort 0 for any free port
      */
-    public OtlpServer(int grpcPort, int httpPort, Consumer<List<Told>> samples) throws IOException {
+    public OtlpServer(int grpcPort, int httpPort, Consumer<List<ReceivedSample>> samples) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         this.http = new OtlpHttp(new InetSocketAddress(loopback, httpPort), threads, samples);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(loopback, grpcPort))
@@ -72,7 +72,7 @@ public final class OtlpServer implements AutoCloseable {
         threads.shutdown();
     }
 
-    private static List<BindableService> services(Consumer<List<Told>> samples) {
+    private static List<BindableService> services(Consumer<List<ReceivedSample>> samples) {
         return List.of(
                 new TraceServiceGrpc.TraceServiceImplBase() {
                     @Override

@@ -43,11 +43,11 @@ public final class Session {
     }
 
     /** Checks the samples of one request. */
-    public void add(List<Told> samples) {
+    public void add(List<ReceivedSample> samples) {
         samples.forEach(this::one);
     }
 
-    private synchronized void one(Told received) {
+    private synchronized void one(ReceivedSample received) {
         SampleVerdict verdict = checker.check(received.sample(), received.resource());
         statistics.add(verdict);
         coverage.saw(received.sample());

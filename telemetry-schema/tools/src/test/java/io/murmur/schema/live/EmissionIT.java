@@ -73,12 +73,12 @@ class EmissionIT {
     @EnumSource(Protocol.class)
     void samplesFromOtlpEqualThoseFromMemory(Protocol protocol) throws IOException {
         Emission emission = Emission.of(schema);
-        List<Told> received = new CopyOnWriteArrayList<>();
+        List<ReceivedSample> received = new CopyOnWriteArrayList<>();
         try (OtlpServer server = new OtlpServer(0, 0, received::addAll)) {
             assertEquals(Optional.empty(), emission.send(endpoint(server, protocol), protocol));
         }
         Set<Sample> arrived = received.stream()
-                .map(Told::sample)
+                .map(ReceivedSample::sample)
                 .filter(sample -> !(sample instanceof Sample.Resource || sample instanceof Sample.Scope))
                 .collect(Collectors.toSet());
 
@@ -92,7 +92,7 @@ class EmissionIT {
                 arrived);
         assertEquals(
                 Set.of(SdkSamples.of(emission.spans().getFirst().getResource())),
-                received.stream().map(Told::resource).collect(Collectors.toSet()));
+                received.stream().map(ReceivedSample::resource).collect(Collectors.toSet()));
     }
 
     @Test

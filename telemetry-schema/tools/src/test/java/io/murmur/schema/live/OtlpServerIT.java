@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class OtlpServerIT {
     private static final String PROTOBUF = "application/x-protobuf";
 
-    private final List<Told> received = new CopyOnWriteArrayList<>();
+    private final List<ReceivedSample> received = new CopyOnWriteArrayList<>();
     private final OtlpServer server = open();
     private final HttpClient client = HttpClient.newHttpClient();
 

@@ -36,7 +36,8 @@ public final class TreeCommand extends ApiCommand {
             }
             depth++;
         }
-        out.println(tree.cutOff() ? "cut off: no contact with the top-level leader" : "connected to the top-level leader");
+        out.println(
+                tree.cutOff() ? "cut off: no contact with the top-level leader" : "connected to the top-level leader");
     }
 
     private static String heading(GroupDocument group) {

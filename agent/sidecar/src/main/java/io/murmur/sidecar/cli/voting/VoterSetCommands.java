@@ -10,8 +10,8 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.Authority;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
-import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -64,7 +64,8 @@ final class VoterSetCommands {
             Authority authority = authority();
             List<Passport> voters = voters(authority);
             if (voters.isEmpty()) {
-                throw new Failure(Failure.NEGATIVE, "none of these agents may vote: issue their passports with --voter");
+                throw new Failure(
+                        Failure.NEGATIVE, "none of these agents may vote: issue their passports with --voter");
             }
             if (voters.size() > Epoch.VOTERS_MAX) {
                 throw new Failure(

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;

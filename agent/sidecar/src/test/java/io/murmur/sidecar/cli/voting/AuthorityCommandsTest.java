@@ -186,7 +186,8 @@ class AuthorityCommandsTest {
         decide("v2.certificate");
         Path other = folder.resolve("other");
         assertEquals(0, run("ca", "init", "--out", other.toString()));
-        assertEquals(Failure.NEGATIVE, run("verify", file("v2.certificate"), "--authority", file("other/authority.pub")));
+        assertEquals(
+                Failure.NEGATIVE, run("verify", file("v2.certificate"), "--authority", file("other/authority.pub")));
         assertEquals("REFUSED: this authority did not sign its voters\n", output);
 
         String text = Files.readString(folder.resolve("v2.certificate"));

@@ -1,0 +1,250 @@
+package io.murmur.protocol.expiry;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Verdict;
+import io.murmur.protocol.state.Version;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Expires keys and later deletes them. Created when the agent sees its first {@link ExpiryRecord}.
+ *
+ * <p>An expired key is hidden from readers at once. Its entry stays in the state for a grace period, because clocks
+ * differ and a dead owner may return. The agent then applies the pre-signed tombstones from the expiry record. Every
+ * agent does this independently and produces the same tombstones.
+ */
+public final class KeyExpirer {
+    /** The maximum number of keys processed per input, which keeps the agent responsive. */
+    static final int BATCH_MAX = 64;
+
+    private static final long BATCH_PAUSE_MILLIS = 5;
+    /** The delay before a blocked deletion or record update is retried. */
+    private static final long RETRY_MILLIS = 8_000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    private final AgentContext local;
+    private final Timing timing;
+    private final Completeness completeness;
+    /** Ordered by due time. Each key appears at most once. */
+    private final TreeSet<Due> queue = new TreeSet<>();
+
+    private final Map<Hash, Due> queued = new HashMap<>();
+    private final OwnerLiveness owners;
+    private final List<RecordUpdate> updates = new ArrayList<>(1);
+    private ExpiryIndex expiries = ExpiryIndex.NONE;
+    private long turn;
+    private long scheduledMillis = Long.MAX_VALUE;
+
+    /**
+     * The settings that determine when keys are deleted.
+     *
+     * @param driftNanos the clock drift limit
+     * @param retentionNanos the tombstone retention period
+     */
+    public record Timing(long driftNanos, long retentionNanos) {
+        private long driftMillis() {
+            return driftNanos / NANOS_PER_MILLI;
+        }
+
+        /** The renewal interval of a record without a TTL. Its deletion version must stay ahead of the watermark. */
+        private long renewalMillis() {
+            return retentionNanos / NANOS_PER_MILLI / 4;
+        }
+    }
+
+    /** Reports whether this agent may have missed writes. */
+    @FunctionalInterface
+    public interface Completeness {
+        /** Returns whether this agent has every write of every member, except the most recent ones. */
+        boolean isComplete();
+    }
+
+    /** A scheduled check of one key of {@link ExpiryIndex}. */
+    private record Due(long millis, Hash key) implements Comparable<Due> {
+        @Override
+        public int compareTo(Due other) {
+            return millis == other.millis ? key.compareTo(other.key) : Long.compare(millis, other.millis);
+        }
+    }
+
+    /**
+     * A change to one of this agent's expiry records, which no other agent can write.
+     *
+     * @param expiryRecord the current record
+     * @param entry the entry that needs a new record, or null to delete the record
+     */
+    public record RecordUpdate(Entry expiryRecord, @Nullable Entry entry) {}
+
+    public KeyExpirer(AgentContext local, Timing timing, Completeness completeness) {
+        this.local = local;
+        this.timing = timing;
+        this.completeness = completeness;
+        this.owners = new OwnerLiveness(local);
+    }
+
+    /** Returns a snapshot of the expiry index. */
+    public ExpiryIndex expiries() {
+        return expiries;
+    }
+
+    /** Handles an entry that was just applied to the state. */
+    public void onEntry(Entry entry) {
+        if (ExpiryRecord.is(entry)) {
+            onRecord(entry);
+        } else if (expiries.at(KeyExpiry.key(entry.key(), local.id())) != null) {
+            checkNow(KeyExpiry.key(
+                    entry.key(), local.id())); // the entry may have replaced one that this agent's record refers to
+        }
+    }
+
+    private void onRecord(Entry entry) {
+        KeyExpiry expiry = ExpiryRecord.read(entry);
+        Hash key = KeyExpiry.key(ExpiryRecord.position(entry), entry.owner());
+        KeyExpiry known = expiries.at(key);
+        if (expiry != null && entry.equals(local.state().get(entry.key()))) {
+            expiries = expiries.with(
+                    known == null
+                            ? expiry
+                            : expiry.succeeding(known, local.state().get(expiry.position())));
+            if (expiry.withOwner()) {
+                owners.add(expiry);
+            }
+        }
+        if (expiry != null || known != null) {
+            checkNow(key);
+        }
+    }
+
+    private void checkNow(Hash key) {
+        checkAt(0, key);
+    }
+
+    private void checkAt(long millis, Hash key) {
+        Due due = new Due(millis, key);
+        Due before = queued.put(key, due);
+        if (before != null) {
+            queue.remove(before);
+        }
+        queue.add(due);
+    }
+
+    /** Processes the keys that are due. Called at the end of every input. */
+    public void process() {
+        owners.changed(this::checkNow);
+        long now = local.nowMillis();
+        for (int i = 0; i < BATCH_MAX && !queue.isEmpty() && queue.first().millis <= now; i++) {
+            Hash key = queue.removeFirst().key;
+            queued.remove(key);
+            KeyExpiry expiry = expiries.at(key);
+            long next = expiry == null ? Long.MAX_VALUE : process(expiry, now);
+            if (next < Long.MAX_VALUE) {
+                checkAt(next, key);
+            }
+        }
+        scheduleTimer(now);
+    }
+
+    private void scheduleTimer(long now) {
+        if (!queue.isEmpty() && queue.first().millis < scheduledMillis) {
+            scheduledMillis = Math.max(queue.first().millis, now + BATCH_PAUSE_MILLIS);
+            turn++;
+            local.schedule((scheduledMillis - now) * NANOS_PER_MILLI, Timer.token(Timer.EXPIRY, turn));
+        }
+    }
+
+    /** Handles the expiry timer. The caller then calls {@link #process()}. */
+    public void fire(long firedTurn) {
+        if (firedTurn == turn) {
+            scheduledMillis = Long.MAX_VALUE;
+        }
+    }
+
+    /** Expires, renews or deletes one key as needed. Returns the time of its next check. */
+    private long process(KeyExpiry expiry, long now) {
+        Entry held = local.state().get(expiry.position());
+        Entry current = held != null && expiry.applyingTo(held) == expiry ? held : null;
+        Entry stored = local.state().get(expiry.recordEntry().key());
+        boolean hasRecord = stored != null && !stored.isTombstone();
+        if (current == null && !hasRecord) {
+            expiries = expiries.without(expiry.key());
+            owners.remove(expiry);
+            return Long.MAX_VALUE;
+        }
+        boolean ownerLive = !expiry.withOwner() || owners.live(expiry.owner());
+        boolean passed = expiry.expiryMillis() > 0 && expiry.expiryMillis() <= now;
+        setExpired(expiry, passed || !ownerLive, current);
+        if (expiry.owner() == local.id() && hasRecord && !passed) {
+            long renewal = Version.millis(expiry.recordEntry().version()) + timing.renewalMillis();
+            if (current == null || (expiry.expiryMillis() == 0 && renewal <= now)) {
+                updates.add(new RecordUpdate(expiry.recordEntry(), current));
+                return now + RETRY_MILLIS;
+            }
+            return expiry.expiryMillis() == 0 ? renewal : expiry.expiryMillis();
+        }
+        if (expiry.expiryMillis() > now) {
+            return expiry.expiryMillis();
+        }
+        if (expiry.expiryMillis() == 0 && ownerLive) {
+            return Long.MAX_VALUE; // checked again when the owner fails or leaves
+        }
+        long deletable = expiry.deletableMillis() + timing.driftMillis();
+        return deletable > now ? deletable : delete(expiry, current, hasRecord, now);
+    }
+
+    private void setExpired(KeyExpiry expiry, boolean expired, @Nullable Entry current) {
+        if (expiry.isExpired() != expired) {
+            expiries = expiries.with(expiry.withExpired(expired));
+            if (current != null) {
+                local.observe(expired ? new Event.EntryExpired(current) : new Event.EntryRevived(current));
+            }
+        }
+    }
+
+    private long delete(KeyExpiry expiry, @Nullable Entry current, boolean hasRecord, long now) {
+        if (expiry.deletesLate() && !completeness.isComplete()) {
+            return now + RETRY_MILLIS;
+        }
+        Hasher hasher = local.tools().hasher();
+        List<Entry> deletions = new ArrayList<>(2);
+        if (current != null) {
+            add(deletions, expiry.tombstoneOf(current, hasher));
+        }
+        if (hasRecord) {
+            add(deletions, expiry.tombstoneOfRecord(hasher));
+        }
+        if (!deletions.isEmpty()) {
+            State state = local.state();
+            local.state(local.tools().transitions().apply(state, deletions, Version.NEVER, hasher));
+        }
+        return deletions.isEmpty() ? now + RETRY_MILLIS : now; // the next check removes it from the index
+    }
+
+    private void add(List<Entry> deletions, Entry tombstone) {
+        if (local.state().judge(tombstone) == Verdict.FRESH
+                && local.tools().verifier().genuine(tombstone)) {
+            local.clock().witness(tombstone.version(), local.wallNanos());
+            deletions.add(tombstone);
+        }
+    }
+
+    /** Returns and clears the pending record updates. */
+    public List<RecordUpdate> drainUpdates() {
+        if (updates.isEmpty()) {
+            return List.of();
+        }
+        List<RecordUpdate> drained = List.copyOf(updates);
+        updates.clear();
+        return drained;
+    }
+}

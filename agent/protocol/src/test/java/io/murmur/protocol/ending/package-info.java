@@ -1,5 +1,0 @@
-/** Tests of expiring keys. */
-@NullMarked
-package io.murmur.protocol.ending;
-
-import org.jspecify.annotations.NullMarked;

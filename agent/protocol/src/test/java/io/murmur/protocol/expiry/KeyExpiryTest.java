@@ -1,0 +1,132 @@
+package io.murmur.protocol.expiry;
+
+import static io.murmur.protocol.expiry.ExpirySwarm.seconds;
+import static io.murmur.protocol.testing.Swarm.MILLI;
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.testing.Swarm;
+import org.junit.jupiter.api.Test;
+
+/** Checks keys with a TTL: when they disappear for readers, and that expiry loses no write. */
+class KeyExpiryTest {
+    private final ExpirySwarm keys = ExpirySwarm.of(10, Settings.lan(), 11);
+    private final Swarm swarm = keys.swarm();
+
+    @Test
+    void allAgentsHideAKeyAtItsExpiryAndDeleteItLater() {
+        keys.put(3, "session", "on", seconds(30));
+        swarm.run(29_990 * MILLI);
+        assertTrue(keys.allRead("session", "on"));
+        swarm.run(20 * MILLI);
+        assertTrue(keys.allRead("session", null));
+        assertEquals(10, swarm.history().events(Event.EntryExpired.class).count());
+        assertEquals(2, keys.held(0), "the entry and its expiry record");
+        swarm.run(11 * SECOND);
+        keys.agree();
+        assertEquals(0, keys.held(0));
+        assertEquals(2, swarm.agent(0).state().tombstones());
+    }
+
+    @Test
+    void theKeyIsDeletedEvenIfItsWriterIsGone() {
+        keys.put(3, "session", "on", seconds(30));
+        keys.agree();
+        swarm.crash(3);
+        swarm.run(45 * SECOND);
+        keys.agree();
+        assertEquals(0, keys.held(0));
+    }
+
+    /** The second writer does not know that the key expires, or that the other side has deleted it. */
+    @Test
+    void expiryDoesNotLoseAWriteFromTheOtherSideOfAPartition() {
+        keys.put(3, "session", "first", seconds(30));
+        keys.agree();
+        swarm.network().only((from, to) -> from < 5 == to < 5);
+        swarm.run(10 * SECOND);
+        swarm.put(7, "session", "second");
+        swarm.run(60 * SECOND);
+        assertEquals(null, keys.read(0, "session"));
+        assertEquals("second", keys.read(8, "session"));
+        swarm.network().heal();
+        assertTrue(swarm.until(() -> keys.allRead("session", "second") && swarm.agrees(), 60 * SECOND));
+        swarm.run(60 * SECOND);
+        assertTrue(keys.allRead("session", "second"));
+    }
+
+    @Test
+    void aHeartbeatKeepsTheKeyAndLeavesNothingBehind() {
+        for (int beat = 0; beat < 20; beat++) {
+            keys.put(3, "session", "beat " + beat, seconds(5));
+            swarm.run(3 * SECOND);
+            assertTrue(keys.allRead("session", "beat " + beat));
+        }
+        assertEquals(2, keys.held(0));
+        assertEquals(1, swarm.agent(0).expiries().size());
+        swarm.run(2_010 * MILLI);
+        assertTrue(keys.allRead("session", null));
+    }
+
+    @Test
+    void aPlainWriteClearsTheTtlAndDeletesTheExpiryRecord() {
+        keys.put(3, "session", "first", seconds(30));
+        keys.agree();
+        swarm.put(6, "session", "second");
+        keys.agree();
+        assertEquals(1, keys.held(0));
+        assertEquals(0, swarm.agent(3).expiries().size());
+        swarm.run(60 * SECOND);
+        assertTrue(keys.allRead("session", "second"));
+    }
+
+    /** An agent processes a bounded batch per input, but gets through all of them. */
+    @Test
+    void aThousandKeysExpireTogether() {
+        for (int i = 0; i < 1_000; i++) {
+            keys.put(i % 10, "key" + i, "on", seconds(60));
+            if (i % 100 == 99) {
+                swarm.run(SECOND);
+            }
+        }
+        keys.agree();
+        assertEquals(2_000, keys.held(4));
+        swarm.run(65 * SECOND);
+        for (int i = 0; i < 1_000; i++) {
+            assertTrue(keys.allRead("key" + i, null));
+        }
+        swarm.run(15 * SECOND);
+        keys.agree();
+        assertEquals(0, keys.held(4));
+    }
+
+    /** The first version is an hour ahead, so no other agent accepts it. */
+    @Test
+    void aKeyExpiresEvenIfItsVersionWasCorrected() {
+        swarm.sendTimestamps();
+        swarm.clock(3, 3_600 * SECOND);
+        keys.put(3, "session", "on", seconds(30));
+        swarm.clock(3, 0);
+        assertTrue(swarm.until(() -> keys.allRead("session", "on"), 10 * SECOND));
+        assertTrue(swarm.until(() -> keys.allRead("session", null), 40 * SECOND));
+        swarm.run(600 * SECOND);
+        keys.agree();
+        assertEquals(0, keys.held(0));
+    }
+
+    @Test
+    void expiryContinuesAfterARestart() {
+        keys.put(3, "session", "on", seconds(30));
+        keys.agree();
+        var kept = swarm.agent(5).state();
+        swarm.crash(5);
+        swarm.run(SECOND);
+        swarm.restart(5, 1, kept, 0);
+        assertEquals("on", keys.read(5, "session"));
+        swarm.run(29 * SECOND);
+        assertEquals(null, keys.read(5, "session"));
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of expiring keys. */
+@NullMarked
+package io.murmur.protocol.expiry;
+
+import org.jspecify.annotations.NullMarked;
