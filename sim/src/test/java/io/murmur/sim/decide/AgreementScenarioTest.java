@@ -48,6 +48,12 @@ class AgreementScenarioTest {
                 .anyMatch(block -> honest.stream().allMatch(voter -> voter.evaluate(block) == Judgement.ACCEPTED));
     }
 
+    /** Two voters are locked. The others hold a Byzantine prevote for that block with another valid round. */
+    @Test
+    void recoversAQuorumThatAConflictingPrevoteWouldHide() {
+        assertDecidedForSeeds(8_770, 8_771);
+    }
+
     @Test
     void staysSafeWhenHonestClocksDifferTooMuchToDecide() {
         assertDecidedForSeeds(1_518, 1_519);

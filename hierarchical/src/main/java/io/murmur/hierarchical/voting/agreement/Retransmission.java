@@ -43,6 +43,7 @@ public final class Retransmission {
     /** Returns the next request. Successive calls rotate through the subjects. */
     public Missing nextRequest() {
         List<Subject> subjects = subjects();
+        int pass = requests / subjects.size();
         Subject subject = subjects.get(requests++ % subjects.size());
         Round round = agreement.round(subject.round());
         Hash block = subject.block();
@@ -52,8 +53,8 @@ public final class Retransmission {
                 self,
                 block,
                 round != null && block != null && round.proposalOf(block) != null,
-                voters(round, Phase.PREVOTE, block),
-                voters(round, Phase.PRECOMMIT, block));
+                voters(round, Phase.PREVOTE, block, pass),
+                voters(round, Phase.PRECOMMIT, block, pass));
     }
 
     private List<Subject> subjects() {
@@ -73,13 +74,25 @@ public final class Retransmission {
         return subjects;
     }
 
-    private static BitSet voters(@Nullable Round round, Phase phase, @Nullable Hash block) {
-        if (round != null && block == null) {
-            return round.votes(phase).heard();
-        }
+    /**
+     * Returns the voters whose votes need not be resent. Prevotes for one block count separately for each valid round,
+     * and a Byzantine voter's prevote for one must not hide its prevote for another. So each pass lists only one of
+     * them.
+     */
+    private static BitSet voters(@Nullable Round round, Phase phase, @Nullable Hash block, int pass) {
         BitSet voters = new BitSet();
-        if (round != null) {
-            votes(round, phase, block).forEach(vote -> voters.set(vote.voter()));
+        if (round == null) {
+            return voters;
+        }
+        VoteCount count = round.votes(phase);
+        if (block == null) {
+            return count.heard();
+        }
+        List<BlockChoice> choices = count.choices().stream()
+                .filter(choice -> choice.block().equals(block))
+                .toList();
+        if (!choices.isEmpty()) {
+            count.votes(choices.get(pass % choices.size())).forEach(vote -> voters.set(vote.voter()));
         }
         return voters;
     }
