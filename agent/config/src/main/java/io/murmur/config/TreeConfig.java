@@ -88,7 +88,7 @@ public record TreeConfig(
                         orphan.nanos(),
                         near.nanos(),
                         forget.nanos(),
-                        formation.ordersMax(),
+                        formation.tellings(),
                         formation.relays()),
                 priority,
                 interval.nanos());

@@ -13,7 +13,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
  * @param orphanNanos a member searches for another group when its own has been leaderless for this long
  * @param nearNanos a joining agent stops searching when an offer arrives within this round-trip time; 0 or more
  * @param forgetNanos how long an unreachable group is remembered, like a dead member
- * @param ordersMax the maximum number of split or merge orders that an agent sends per interval
+ * @param tellings the maximum number of split or merge orders that an agent sends per interval
  * @param relays the maximum number of members to which one member relays an order; 0..{@value TreeMessage#CONTACTS_MAX}
  */
 public record FormationSettings(
@@ -24,7 +24,7 @@ public record FormationSettings(
         long orphanNanos,
         long nearNanos,
         long forgetNanos,
-        int ordersMax,
+        int tellings,
         int relays) {
     private static final long MILLI = 1_000_000L;
 
@@ -39,7 +39,7 @@ public record FormationSettings(
         if (reportNanos < MILLI
                 || vanishedNanos < reportNanos
                 || orphanNanos < reportNanos
-                || ordersMax < 1
+                || tellings < 1
                 || relays < 0
                 || relays > TreeMessage.CONTACTS_MAX
                 || forgetNanos < vanishedNanos) {
@@ -57,7 +57,7 @@ public record FormationSettings(
     /** Returns these settings with other group size limits. */
     public FormationSettings withGroups(int max, int min) {
         return new FormationSettings(
-                max, min, reportNanos, vanishedNanos, orphanNanos, nearNanos, forgetNanos, ordersMax, relays);
+                max, min, reportNanos, vanishedNanos, orphanNanos, nearNanos, forgetNanos, tellings, relays);
     }
 
     /** Returns the defaults for a local network. */

@@ -39,7 +39,7 @@ final class OrderQueue {
     /** Sends as many orders as one interval allows. */
     void flush() {
         Pending next = queue.peek();
-        for (int i = 0; next != null && i < settings.formation().ordersMax() && send(next); i++) {
+        for (int i = 0; next != null && i < settings.formation().tellings() && send(next); i++) {
             queue.remove();
             next = queue.peek();
         }

@@ -239,7 +239,7 @@ final class DecidingSwarm {
                         shape.orphanNanos(),
                         shape.nearNanos(),
                         shape.forgetNanos(),
-                        shape.ordersMax(),
+                        shape.tellings(),
                         shape.relays()),
                 usual.priority(),
                 usual.intervalNanos());

@@ -60,7 +60,7 @@ class WholenessScenarioTest {
                         formation.orphanNanos(),
                         formation.nearNanos(),
                         forgetNanos,
-                        formation.ordersMax(),
+                        formation.tellings(),
                         formation.relays()),
                 lan.priority(),
                 lan.intervalNanos());
