@@ -346,37 +346,6 @@ public record Config(
                     .mapToObj(i -> all[i])
                     .collect(Collectors.toSet());
         }
-
-        /** Creates a section with all optional features off. */
-        public Api(
-                boolean enabled,
-                HostPort bind,
-                boolean exposed,
-                Size bodyMax,
-                ConfigDuration writeWait,
-                int watchHistory,
-                int watchersMax,
-                ConfigDuration heartbeat) {
-            this(
-                    enabled,
-                    bind,
-                    exposed,
-                    bodyMax,
-                    writeWait,
-                    watchHistory,
-                    watchersMax,
-                    heartbeat,
-                    DEFAULT.api.hosts,
-                    DEFAULT.api.health,
-                    DEFAULT.api.socket,
-                    DEFAULT.api.socketMode,
-                    DEFAULT.api.tokens,
-                    DEFAULT.api.certificate,
-                    DEFAULT.api.privateKey,
-                    DEFAULT.api.audit,
-                    DEFAULT.api.auditSize,
-                    DEFAULT.api.auditFiles);
-        }
     }
 
     /**
@@ -395,18 +364,6 @@ public record Config(
             Check.that(interval.nanos() >= 10_000_000, "interval must be at least 10ms");
             Check.that(sync == Sync.INTERVAL || !dataDir.isEmpty(), "sync: always needs a dataDir");
             Check.that(eraseAfter.nanos() >= 120_000_000_000L, "eraseAfter must be at least 2m");
-        }
-
-        /**
-         * Creates a section that acknowledges writes before they are saved, and accepts them while the disk is failing.
-         */
-        public Store(String dataDir, ConfigDuration interval) {
-            this(
-                    dataDir,
-                    interval,
-                    Sync.INTERVAL,
-                    WhenFailed.ACCEPT,
-                    DEFAULT.store().eraseAfter());
         }
     }
 

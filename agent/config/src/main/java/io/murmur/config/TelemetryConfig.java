@@ -51,42 +51,6 @@ public record TelemetryConfig(
         }
     }
 
-    /** Creates a section that exports the basic metrics. */
-    public TelemetryConfig(
-            String endpoint,
-            ConfigDuration interval,
-            String prometheus,
-            String configuration,
-            double spanShare,
-            double followShare,
-            double followsPerSecond,
-            int followHops) {
-        this(
-                endpoint,
-                interval,
-                prometheus,
-                configuration,
-                MetricSet.BASIC,
-                spanShare,
-                followShare,
-                followsPerSecond,
-                followHops);
-    }
-
-    /** Returns a copy that exports another set of metrics. */
-    public TelemetryConfig with(MetricSet set) {
-        return new TelemetryConfig(
-                endpoint,
-                interval,
-                prometheus,
-                configuration,
-                set,
-                spanShare,
-                followShare,
-                followsPerSecond,
-                followHops);
-    }
-
     /** Returns whether any exporter is configured. */
     public boolean enabled() {
         return !endpoint.isEmpty() || !prometheus.isEmpty() || !configuration.isEmpty();

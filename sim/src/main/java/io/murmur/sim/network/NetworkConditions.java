@@ -143,15 +143,4 @@ public record NetworkConditions(
         more.add(cut);
         return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, more);
     }
-
-    public NetworkConditions without(Cut cut) {
-        return new NetworkConditions(
-                seed,
-                loss,
-                duplication,
-                reordering,
-                latency,
-                regions,
-                cuts.stream().filter(other -> !other.equals(cut)).toList());
-    }
 }

@@ -76,11 +76,6 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         return with(new Batch(new Leaf[] {leaf}).applyTo(top));
     }
 
-    /** Returns this trie without the leaf at a key. */
-    public Trie<L> remove(Hash key) {
-        return with(new Batch(new Leaf[] {new Batch.Removal(key)}).applyTo(top));
-    }
-
     /**
      * Returns this trie with a batch of changes applied. Each affected node is rebuilt once. The changes may be in any
      * order; key order is fastest.

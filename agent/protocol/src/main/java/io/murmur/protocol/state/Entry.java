@@ -313,14 +313,6 @@ public final class Entry implements Trie.Leaf {
         return owners == 0 ? contentHash.compareTo(other.contentHash) > 0 : owners > 0;
     }
 
-    /** Returns whether two entries prove equivocation: the same key, owner and version, but different contents. */
-    public boolean contradicts(Entry other) {
-        return version == other.version
-                && owner() == other.owner()
-                && key.equals(other.key)
-                && !contentHash.equals(other.contentHash);
-    }
-
     /** Returns whether both entries have the same key and content. Seals are ignored. */
     @Override
     public boolean equals(@Nullable Object object) {

@@ -101,13 +101,6 @@ public final class RecordReader {
         return text;
     }
 
-    /** Reads a fixed-size bit set of {@code size} bits. */
-    public BitSet bits(int size) {
-        BitSet bits = BitSet.valueOf(bytes((size + 7) / 8).toArray());
-        check(bits.length() <= size);
-        return bits;
-    }
-
     /** Reads a length-prefixed bit set of up to {@code size} bits. A trailing zero byte is an error. */
     public BitSet set(int size) {
         byte[] bits = sized((size + 7) / 8).toArray();

@@ -64,11 +64,6 @@ public final class RecordWriter {
         return sized(Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Writes a fixed-size bit set of {@code size} bits. */
-    public RecordWriter bits(BitSet bits, int size) {
-        return bytes(Bytes.of(Arrays.copyOf(bits.toByteArray(), (size + 7) / 8)));
-    }
-
     /** Writes a length-prefixed bit set, without trailing zero bytes. */
     public RecordWriter set(BitSet bits) {
         return sized(Bytes.of(bits.toByteArray()));

@@ -99,7 +99,7 @@ class TrieProperties {
         }
         assertEquals(atOnce, oneByOne);
         for (Hash key : keys) {
-            oneByOne = oneByOne.remove(key);
+            oneByOne = oneByOne.update(List.of(), List.of(key));
         }
         assertSame(Trie.empty(), oneByOne);
     }
@@ -209,7 +209,7 @@ class TrieProperties {
         keys.stream().distinct().forEach(key -> same.add(TestLeaf.of(key, key.prefix(), hasher)));
         assertSame(trie, trie.update(same, List.of()));
         if (!keys.contains(other)) {
-            assertSame(trie, trie.remove(other));
+            assertSame(trie, trie.update(List.of(), List.of(other)));
             assertNotEquals(trie, trie.put(TestLeaf.of(other, 1, hasher)));
         }
     }

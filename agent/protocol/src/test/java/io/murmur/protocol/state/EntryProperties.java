@@ -137,8 +137,6 @@ class EntryProperties {
     void oneOfTwoDifferentEntriesSupersedesTheOther(@ForAll("clashing") Entry a, @ForAll("clashing") Entry b) {
         assertEquals(!a.equals(b), a.supersedes(b) || b.supersedes(a));
         assertFalse(a.supersedes(b) && b.supersedes(a));
-        assertEquals(a.contradicts(b), b.contradicts(a));
-        assertEquals(a.contradicts(b), a.version() == b.version() && a.owner() == b.owner() && !a.equals(b));
     }
 
     @Property

@@ -13,6 +13,7 @@ import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.telemetry.metric.MetricSet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -74,7 +75,15 @@ final class Stall {
     private Config config(TestSwarm fixture, String prometheus) {
         return fixture.config("{agent: {leave: 100ms}, security: {signatures: none}, api: {enabled: false}}")
                 .with(new TelemetryConfig(
-                        receiver.endpoint(), ConfigDuration.parse("5s"), prometheus, "", SPAN_SHARE, 1, 10, 8));
+                        receiver.endpoint(),
+                        ConfigDuration.parse("5s"),
+                        prometheus,
+                        "",
+                        MetricSet.BASIC,
+                        SPAN_SHARE,
+                        1,
+                        10,
+                        8));
     }
 
     private void turn(List<Sidecar> swarm, String name, int durationSeconds) throws InterruptedException {

@@ -12,16 +12,7 @@ import io.murmur.sidecar.node.Node;
 import java.time.Duration;
 
 /** Handles reads, writes and deletes of a single key, including conditional ones. */
-final class EntryRequests {
-    private final Entries entries;
-    private final RequestKeys keys;
-    private final Node node;
-
-    EntryRequests(Node node, Entries entries, RequestKeys keys) {
-        this.node = node;
-        this.entries = entries;
-        this.keys = keys;
-    }
+record EntryRequests(Node node, Entries entries, RequestKeys keys) {
 
     ApiResponse read(ApiRequest request) throws ApiException {
         Entry entry = entries.get(keys.forRead(request), request.scope());

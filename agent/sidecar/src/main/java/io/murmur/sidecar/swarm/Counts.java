@@ -18,14 +18,7 @@ import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the agents in the swarm. Calls may block, so run them on a virtual thread. */
-public final class Counts {
-    private final Node node;
-    private final Entries entries;
-
-    public Counts(Node node, Entries entries) {
-        this.node = node;
-        this.entries = entries;
-    }
+public record Counts(Node node, Entries entries) {
 
     /**
      * Counts the swarm.

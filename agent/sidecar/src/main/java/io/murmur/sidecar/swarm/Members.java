@@ -19,14 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists members and forgets dead ones. */
-final class Members {
+record Members(Node node) {
     private static final int ID_DIGITS = 16;
-
-    private final Node node;
-
-    Members(Node node) {
-        this.node = node;
-    }
 
     /** Lists the members whose tags match all conditions. */
     MembersDocument list(Services services, List<Where> where) {

@@ -28,12 +28,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the documents of the tree of groups and its leaders. */
-final class Trees {
-    private final Node node;
-
-    Trees(Node node) {
-        this.node = node;
-    }
+record Trees(Node node) {
 
     private static ApiException flat() {
         return new ApiException(Problem.of(ProblemKind.FLAT, "swarm.topology is flat"));

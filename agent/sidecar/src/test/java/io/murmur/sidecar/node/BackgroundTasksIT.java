@@ -3,12 +3,12 @@ package io.murmur.sidecar.node;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.Sockets;
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.StoreException;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.sidecar.transport.Links;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class BackgroundTasksIT {
                 saves.countDown();
                 return node.view().savedState();
             });
-            Config config = Config.DEFAULT.with(new Config.Store(directory.toString(), ConfigDuration.parse("10ms")));
+            Config config = TestSwarm.parse("store: {dataDir: '" + directory + "', interval: 10ms}");
             List<Address> none = List.of();
             tasks.start(
                     node,

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
 import io.murmur.protocol.agent.Outcome;
@@ -17,6 +16,7 @@ import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.store.Store;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.transport.EventLoops;
 import io.netty.channel.EventLoopGroup;
 import java.nio.charset.StandardCharsets;
@@ -70,23 +70,12 @@ public final class NodeSwarm implements AutoCloseable {
                 base.transport().receiveBuffer(),
                 base.transport().sendBuffer(),
                 base.transport().datagramsMax());
-        Config config = base.with(agent).with(transport).with(withLongWriteWait(base.api()));
+        Config config = base.with(agent)
+                .with(transport)
+                .with(TestSwarm.parse("api: {writeWait: 30s}").api());
         Node node = Node.start(config, keyring, store, loops.next(), List.of(new Signaller()), new Troubles());
         nodes.add(node);
         return node;
-    }
-
-    /** Raises the write timeout for a busy machine. */
-    private static Config.Api withLongWriteWait(Config.Api api) {
-        return new Config.Api(
-                api.enabled(),
-                api.bind(),
-                api.exposed(),
-                api.bodyMax(),
-                ConfigDuration.parse("30s"),
-                api.watchHistory(),
-                api.watchersMax(),
-                api.heartbeat());
     }
 
     static HostPort place(Node node) {

@@ -7,6 +7,7 @@ import io.murmur.config.Config.Topology;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.telemetry.metric.MetricSet;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,7 +40,15 @@ class BasicIT {
             try (Prometheus prometheus = Prometheus.start(directory, collector.metricsPort())) {
                 for (int i = 0; i < 2; i++) {
                     swarm.join(new TelemetryConfig(
-                            collector.endpoint(), ConfigDuration.parse("500ms"), "", "", 1, 1, 1_000, 8));
+                            collector.endpoint(),
+                            ConfigDuration.parse("500ms"),
+                            "",
+                            "",
+                            MetricSet.BASIC,
+                            1,
+                            1,
+                            1_000,
+                            8));
                 }
                 run.await("membership converges", swarm::complete);
                 Set<String> queried = queried(prometheus);

@@ -50,11 +50,12 @@ class NamesIT {
                         ConfigDuration.parse("500ms"),
                         "127.0.0.1:" + ports.get(swarm.agents().size()),
                         "",
+                        MetricSet.BASIC,
                         1,
                         1,
                         1_000,
                         8);
-                swarm.join(both.with(set));
+                swarm.join(ObservedSwarm.withMetrics(both, set));
             }
             run.await("membership converges", swarm::complete);
             for (int i = 0; i < SETS.size(); i++) {

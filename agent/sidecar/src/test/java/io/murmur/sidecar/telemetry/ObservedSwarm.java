@@ -5,6 +5,7 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.telemetry.metric.MetricSet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -37,7 +38,8 @@ public final class ObservedSwarm implements AutoCloseable {
 
     /** Returns settings that export to the receiver frequently and follow every trace. */
     static TelemetryConfig exportingTo(OtlpReceiver receiver, double spanShare) {
-        return new TelemetryConfig(receiver.endpoint(), ConfigDuration.parse("100ms"), "", "", spanShare, 1, 1_000, 8);
+        return new TelemetryConfig(
+                receiver.endpoint(), ConfigDuration.parse("100ms"), "", "", MetricSet.BASIC, spanShare, 1, 1_000, 8);
     }
 
     Sidecar join(TelemetryConfig telemetry) {
@@ -97,5 +99,18 @@ public final class ObservedSwarm implements AutoCloseable {
     @Override
     public void close() {
         swarm.close();
+    }
+
+    static TelemetryConfig withMetrics(TelemetryConfig base, MetricSet set) {
+        return new TelemetryConfig(
+                base.endpoint(),
+                base.interval(),
+                base.prometheus(),
+                base.configuration(),
+                set,
+                base.spanShare(),
+                base.followShare(),
+                base.followsPerSecond(),
+                base.followHops());
     }
 }

@@ -36,8 +36,8 @@ class OutageIT {
 
     private static void join(ObservedSwarm swarm, Collector collector, String prometheus) throws Exception {
         TelemetryConfig telemetry = new TelemetryConfig(
-                collector.endpoint(), ConfigDuration.parse("500ms"), prometheus, "", 1, 1, 1_000, 8);
-        swarm.join(telemetry.with(MetricSet.ALL));
+                collector.endpoint(), ConfigDuration.parse("500ms"), prometheus, "", MetricSet.BASIC, 1, 1, 1_000, 8);
+        swarm.join(ObservedSwarm.withMetrics(telemetry, MetricSet.ALL));
     }
 
     private static void write(ObservedSwarm swarm) {

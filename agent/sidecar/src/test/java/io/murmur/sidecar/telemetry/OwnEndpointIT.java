@@ -7,6 +7,7 @@ import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Ports;
+import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,15 @@ class OwnEndpointIT {
                 ObservedSwarm swarm = new ObservedSwarm()) {
             // a trailing slash is common
             TelemetryConfig both = new TelemetryConfig(
-                    receiver.endpoint() + "/", ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 1, 1, 1_000, 8);
+                    receiver.endpoint() + "/",
+                    ConfigDuration.parse("100ms"),
+                    "127.0.0.1:" + port,
+                    "",
+                    MetricSet.BASIC,
+                    1,
+                    1,
+                    1_000,
+                    8);
             Sidecar agent = swarm.join(both);
             ObservedSwarm.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
             receiver.await("a span", () -> !receiver.spans().isEmpty());

@@ -97,7 +97,7 @@ class SeriesIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm(topology)) {
             Sidecar agent = swarm.join(new TelemetryConfig(
-                    receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", 1, 1, 1_000, 8));
+                    receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", MetricSet.BASIC, 1, 1, 1_000, 8));
             swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             receiver.await("membership converges", swarm::complete);
             Set<String> before = ObservedSwarm.series(shown);

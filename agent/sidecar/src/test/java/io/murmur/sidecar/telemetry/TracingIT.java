@@ -109,8 +109,16 @@ class TracingIT {
                 ObservedSwarm swarm = new ObservedSwarm()) {
             swarm.join(ObservedSwarm.exportingTo(receiver, 0));
             TelemetryConfig both = new TelemetryConfig(
-                    receiver.endpoint(), ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 0, 1, 1_000, 8);
-            swarm.join(both.with(MetricSet.ALL));
+                    receiver.endpoint(),
+                    ConfigDuration.parse("100ms"),
+                    "127.0.0.1:" + port,
+                    "",
+                    MetricSet.BASIC,
+                    0,
+                    1,
+                    1_000,
+                    8);
+            swarm.join(ObservedSwarm.withMetrics(both, MetricSet.ALL));
             receiver.await("membership converges", swarm::complete);
             assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
             receiver.await("the entry is everywhere", () -> swarm.allHaveEntries(1));
@@ -135,7 +143,8 @@ class TracingIT {
     void theApiTheJvmAndTheSdkAreMeasuredToo() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
-            Sidecar agent = swarm.join(ObservedSwarm.exportingTo(receiver, 1).with(MetricSet.ALL));
+            Sidecar agent =
+                    swarm.join(ObservedSwarm.withMetrics(ObservedSwarm.exportingTo(receiver, 1), MetricSet.ALL));
             assertEquals(200, ObservedSwarm.put(agent, "measured", TRACEPARENT));
             for (String metric : List.of(
                     "http.server.request.duration",
@@ -156,8 +165,8 @@ class TracingIT {
                 ObservedSwarm swarm = new ObservedSwarm()) {
             Path file = directory.resolve("otel.yaml");
             Files.writeString(file, declaration(receiver.endpoint()));
-            TelemetryConfig declared =
-                    new TelemetryConfig("", ConfigDuration.parse("1s"), "", file.toString(), 1, 1, 1_000, 8);
+            TelemetryConfig declared = new TelemetryConfig(
+                    "", ConfigDuration.parse("1s"), "", file.toString(), MetricSet.BASIC, 1, 1, 1_000, 8);
             swarm.join(declared);
             swarm.join(declared);
             receiver.await("membership converges", swarm::complete);

@@ -66,8 +66,17 @@ public final class TestSwarm implements AutoCloseable {
             YAML.readTree(yaml)
                     .forEachEntry((section, keys) ->
                             merged.withObjectProperty(section).setAll((ObjectNode) keys));
-            return ConfigReader.read("test.yaml", merged.toString(), Map.of());
-        } catch (IOException | ConfigException e) {
+            return parse(merged.toString());
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /** Returns the product's defaults, overridden by some YAML. */
+    public static Config parse(String yaml) {
+        try {
+            return ConfigReader.read("test.yaml", yaml, Map.of());
+        } catch (ConfigException e) {
             throw new IllegalArgumentException(e);
         }
     }

@@ -5,6 +5,7 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.telemetry.metric.MetricSet;
 
 /**
  * A hierarchical swarm that is too large for one process per agent, so it runs in this JVM. Its agents have no API, and
@@ -24,11 +25,11 @@ final class InProcessSwarm implements AutoCloseable {
      * @param collector the OTLP endpoint
      */
     InProcessSwarm(int size, String collector) {
-        Config.Api api = Config.DEFAULT.api();
         Config config = Config.DEFAULT
                 .with(new Config.Swarm(SWARM, Config.Topology.HIERARCHICAL))
-                .with(new Config.Api(false, ANY, false, api.bodyMax(), api.writeWait(), 1, 0, api.heartbeat()))
-                .with(new TelemetryConfig(collector, ConfigDuration.parse("10s"), "", "", .01, 1, 10, 8));
+                .with(TestSwarm.parse("api: {enabled: false, watchHistory: 1}").api())
+                .with(new TelemetryConfig(
+                        collector, ConfigDuration.parse("10s"), "", "", MetricSet.BASIC, .01, 1, 10, 8));
         try {
             for (int i = 0; i < size; i++) {
                 Config.Agent agent = new Config.Agent(
