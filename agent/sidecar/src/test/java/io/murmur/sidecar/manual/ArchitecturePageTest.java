@@ -36,11 +36,11 @@ class ArchitecturePageTest {
             "sim",
             "agent/client");
 
-    private record Package(String name, String summary, Set<String> imports) {}
+    private record SourcePackage(String name, String summary, Set<String> imports) {}
 
     @Test
     void everyPackageIsListedAfterThoseItUses() throws IOException {
-        Map<String, List<Package>> modules =
+        Map<String, List<SourcePackage>> modules =
                 new TreeMap<>((a, b) -> rank(a) == rank(b) ? a.compareTo(b) : Integer.compare(rank(a), rank(b)));
         for (Path info : introductions()) {
             String[] parts = Page.root().relativize(info.getParent()).toString().split(MAIN, 2);
@@ -77,7 +77,7 @@ class ArchitecturePageTest {
         return found;
     }
 
-    private static Package read(String name, Path info) throws IOException {
+    private static SourcePackage read(String name, Path info) throws IOException {
         Matcher summary = SUMMARY.matcher(
                 Files.readString(info).replaceAll("\\s*\n \\*(?!/)\\s*", " ").replace('\n', ' '));
         assertTrue(summary.find(), name + " has no introduction");
@@ -88,19 +88,20 @@ class ArchitecturePageTest {
             }
         }
         imports.remove(name);
-        return new Package(name, LINK.matcher(summary.group(1)).replaceAll("`$1`"), imports);
+        return new SourcePackage(name, LINK.matcher(summary.group(1)).replaceAll("`$1`"), imports);
     }
 
-    private static List<Package> inDependencyOrder(List<Package> packages) {
-        List<Package> left = new ArrayList<>(packages);
-        List<Package> ordered = new ArrayList<>();
+    private static List<SourcePackage> inDependencyOrder(List<SourcePackage> packages) {
+        List<SourcePackage> left = new ArrayList<>(packages);
+        List<SourcePackage> ordered = new ArrayList<>();
         while (!left.isEmpty()) {
-            List<Package> layer = left.stream()
+            List<SourcePackage> layer = left.stream()
                     .filter(one -> left.stream().noneMatch(other -> one.imports.contains(other.name)))
                     .toList();
             assertFalse(
                     layer.isEmpty(),
-                    () -> "a cycle among " + left.stream().map(Package::name).toList());
+                    () -> "a cycle among "
+                            + left.stream().map(SourcePackage::name).toList());
             ordered.addAll(layer);
             left.removeAll(layer);
         }
