@@ -30,7 +30,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- Every version in one place; docs/internals/decisions/0002-build.md says which are pinned and why. -->
+    <!-- Every version in one place; docs/internals/decisions/0002-build.md explains which are pinned and why. -->
     <jspecify.version>1.0.1</jspecify.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <netty.version>4.2.18.Final</netty.version>

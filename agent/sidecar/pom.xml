@@ -180,7 +180,7 @@
           <artifactId>murmur-protocol</artifactId>
           <type>test-jar</type>
         </dependency>
-        <!-- Checks what agents really tell. -->
+        <!-- Checks the telemetry that agents emit. -->
         <dependency>
           <groupId>io.murmur</groupId>
           <artifactId>murmur-schema-check</artifactId>

@@ -131,8 +131,6 @@ public final class Hierarchy implements Extension, Decider {
         return decisions;
     }
 
-    // --- inputs ----------------------------------------------------------------------------------------------------
-
     @Override
     public void seeds(SeedList seeds) {
         moves.seeds(seeds);

@@ -60,8 +60,6 @@ final class TreeProtocol {
         this.reports = new Reports(local, settings, groups, sync, summaries);
     }
 
-    // --- timers ----------------------------------------------------------------------------------------------------
-
     /**
      * Runs once per report interval: maintains the groups that this agent leads, and reports in the lowest one that it
      * does not lead.
@@ -122,8 +120,6 @@ final class TreeProtocol {
             local.openLink(node.address(), node.id());
         }
     }
-
-    // --- messages --------------------------------------------------------------------------------------------------
 
     void receive(TreeMessage message, long from, Reply reply) {
         switch (message) {

@@ -165,8 +165,6 @@ final class ElectionContext {
         removed = false;
     }
 
-    // --- timers ----------------------------------------------------------------------------------------------------
-
     /** Sets the role's only timer, replacing the previous one. */
     void setTimer(long delayNanos) {
         deadlineNanos = nowNanos + Math.max(0, delayNanos);
@@ -207,8 +205,6 @@ final class ElectionContext {
             queue.fire(token);
         }
     }
-
-    // --- hard state ------------------------------------------------------------------------------------------------
 
     /** Persists and adopts a configuration. Returns false if it could not be persisted. */
     boolean configure(Configuration next) {
@@ -254,8 +250,6 @@ final class ElectionContext {
         term = inTerm;
         vote = candidate;
     }
-
-    // --- messages --------------------------------------------------------------------------------------------------
 
     void send(long to, ElectionMessage message) {
         queue.send(to, message);

@@ -54,8 +54,6 @@ final class FollowedLeader {
         transferred |= byTransfer;
     }
 
-    // --- heartbeats ------------------------------------------------------------------------------------------------
-
     /** Returns why a heartbeat is rejected, or null. */
     @Nullable
     ElectionRejection validate(long from, ElectionMessage.Heartbeat heartbeat) {
@@ -169,8 +167,6 @@ final class FollowedLeader {
             relay.fire(token);
         }
     }
-
-    // --- leadership transfer ---------------------------------------------------------------------------------------
 
     /** Handles a leadership transfer. The successor campaigns immediately, and the other members hold back. */
     void onTransfer(ElectionMessage.Transfer transfer) {

@@ -64,8 +64,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         this.addresses = new AddressBook(local, this);
     }
 
-    // --- view of the tree ------------------------------------------------------------------------------------------
-
     public KnownTree tree() {
         return tree;
     }
@@ -127,8 +125,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return former;
     }
 
-    // --- memberships -----------------------------------------------------------------------------------------------
-
     /** Returns the agent's membership at a level, or null. */
     public @Nullable LocalGroup at(int level) {
         return level >= 0 && level < memberships.size() ? memberships.get(level) : null;
@@ -173,8 +169,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         boolean orphaned = above != null && above.isOrphaned(orphanNanos);
         return led != null && (orphaned || tree.top() == led.level()) ? led : null;
     }
-
-    // --- joining and leaving ---------------------------------------------------------------------------------------
 
     /**
      * Enters a level-0 group. From then on every datagram carries the group's id, and the agent takes part in its
@@ -306,8 +300,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return former != null && former.wasVoterOrLeader(group, agent);
     }
 
-    // --- observed members ------------------------------------------------------------------------------------------
-
     /** Passes the observed membership to every election. */
     public void updateMembers() {
         memberships.forEach(this::updateMembers);
@@ -370,8 +362,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         membership.election().receive(local.nowNanos(), from, message);
         return true;
     }
-
-    // --- shared services -------------------------------------------------------------------------------------------
 
     public ElectionStore store() {
         return store;

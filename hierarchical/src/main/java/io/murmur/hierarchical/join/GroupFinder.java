@@ -73,8 +73,6 @@ public final class GroupFinder {
         this.moves = moves;
     }
 
-    // --- searching -------------------------------------------------------------------------------------------------
-
     /** Starts a search through {@code contacts} or, if there are none, through former contacts and seeds. */
     void start(List<Contact> contacts, List<Address> formerContacts) {
         former = formerContacts;
@@ -199,8 +197,6 @@ public final class GroupFinder {
                 .filter(contact -> contact.id() != from)
                 .toList();
     }
-
-    // --- referrals -------------------------------------------------------------------------------------------------
 
     /** Responds to an agent that is searching for a group. */
     public void onSeek(TreeMessage.Seek seek, Reply reply) {

@@ -79,8 +79,6 @@ public final class GroupMoves {
         return seeds;
     }
 
-    // --- moving ----------------------------------------------------------------------------------------------------
-
     /**
      * Leaves the group and searches for another, like a new agent. Tries {@code contacts} first, then former contacts.
      */
@@ -217,8 +215,6 @@ public final class GroupMoves {
         seek(List.of());
         return !finder().contacts().isEmpty();
     }
-
-    // --- departure -------------------------------------------------------------------------------------------------
 
     /** Notifies the leader and a few members that this agent has left. */
     private void announceDeparture() {

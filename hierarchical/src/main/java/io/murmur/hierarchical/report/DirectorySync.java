@@ -38,8 +38,6 @@ public final class DirectorySync {
         this.settings = settings;
     }
 
-    // --- replication scope -----------------------------------------------------------------------------------------
-
     /**
      * Returns the highest level whose directory a member replicates. A group's nodes replicate all directories up to
      * the top.
@@ -78,8 +76,6 @@ public final class DirectorySync {
     void forget(int level) {
         groups.tree(groups.tree().knowing(replicatedLevel(level, local.id())));
     }
-
-    // --- updates ---------------------------------------------------------------------------------------------------
 
     /**
      * Returns whether the sender is authoritative for a level, and emits a rejection if not. It must lead one of this

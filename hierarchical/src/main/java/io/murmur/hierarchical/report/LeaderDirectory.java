@@ -46,8 +46,6 @@ public final class LeaderDirectory {
         this.indexes = new RateLimit(local, settings.intervalNanos(), INDEXES_MAX);
     }
 
-    // --- maintenance -----------------------------------------------------------------------------------------------
-
     /**
      * Rewrites the descriptor of a group that this agent leads, if it has changed. For a unit, also lists the child
      * group that this agent leads.
@@ -185,8 +183,6 @@ public final class LeaderDirectory {
             groups.tree(groups.tree().with(directory.withAbsent(waited)));
         }
     }
-
-    // --- sending ---------------------------------------------------------------------------------------------------
 
     /**
      * Responds to a report with what the member lacks. Responses are rate-limited; a member that gets none reports

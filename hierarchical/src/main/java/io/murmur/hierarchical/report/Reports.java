@@ -75,8 +75,6 @@ public final class Reports {
         whole = local.nowNanos() - absentNanos >= summaries.holdDownNanos();
     }
 
-    // --- sending ---------------------------------------------------------------------------------------------------
-
     /** Reports to the leader of a group. */
     public void report(LocalGroup membership) {
         Contact leader = leader(membership);
@@ -141,8 +139,6 @@ public final class Reports {
         boolean first = reach >= level || (!late && local.random().nextInt(2) == 0);
         return nodes.isEmpty() ? null : nodes.get(first ? 0 : local.random().nextInt(nodes.size()));
     }
-
-    // --- receiving -------------------------------------------------------------------------------------------------
 
     /**
      * Handles a member's report and responds to it. Returns why it is rejected, or null.

@@ -65,8 +65,6 @@ public final class SwarmCount {
         this.responses = new RateLimit(local, settings.intervalNanos(), RESPONSES_MAX);
     }
 
-    // --- requests --------------------------------------------------------------------------------------------------
-
     /**
      * Starts a count and returns its request number, or 0 if too many are pending. The result is emitted under that
      * number as {@link TreeEvent.Counted} or {@link TreeEvent.CountTimedOut}.
@@ -178,8 +176,6 @@ public final class SwarmCount {
             send(redirect.number(), pending, redirect.leader());
         }
     }
-
-    // --- responses -------------------------------------------------------------------------------------------------
 
     /**
      * Responds to a count request. A leader with a lease sends its totals. An agent that is a follower in its highest

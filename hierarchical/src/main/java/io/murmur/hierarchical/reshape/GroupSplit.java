@@ -52,8 +52,6 @@ final class GroupSplit {
         this.upper = order(side.opposite(), second, upperMembers, first);
     }
 
-    // --- the halves ------------------------------------------------------------------------------------------------
-
     /** Returns the order for the lower half. */
     TreeMessage.Split lower() {
         return lower;
@@ -130,8 +128,6 @@ final class GroupSplit {
     private boolean knowsPeers(Contact member) {
         return membership.level() == 0 || membership.election().configuration().contains(member.id());
     }
-
-    // --- delivery --------------------------------------------------------------------------------------------------
 
     /**
      * Queues the orders, starting with the initial leaders. The other members relay the order to each other, each to at

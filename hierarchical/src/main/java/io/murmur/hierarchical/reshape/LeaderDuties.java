@@ -88,8 +88,6 @@ public final class LeaderDuties {
         }
     }
 
-    // --- founding --------------------------------------------------------------------------------------------------
-
     /** Returns a unit's initial configuration. In a preformed tree, all group leaders found the unit together. */
     private Configuration founding(Descriptor unit) {
         Directory directory = groups.tree().directory(unit.level());
@@ -104,8 +102,6 @@ public final class LeaderDuties {
         Contact first = group.node(0);
         return Configuration.founding(members, first == null ? HardState.NO_MEMBER : first.id());
     }
-
-    // --- merging ---------------------------------------------------------------------------------------------------
 
     /**
      * If the unit's smallest group is too small, merges it into the nearest group with enough capacity. At most one

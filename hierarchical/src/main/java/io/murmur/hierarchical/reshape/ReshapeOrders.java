@@ -45,8 +45,6 @@ public final class ReshapeOrders {
         this.dissolved = new DissolvedGroups(groups);
     }
 
-    // --- splits ----------------------------------------------------------------------------------------------------
-
     /** Splits a group that this agent leads. Idempotent. */
     void split(LocalGroup membership) {
         if (dissolved.contains(membership.group())) {
@@ -64,8 +62,6 @@ public final class ReshapeOrders {
         }
         queue.flush();
     }
-
-    // --- incoming splits -------------------------------------------------------------------------------------------
 
     /**
      * Handles and relays a split order from the leader or a peer. If the order lists the other half's founders, the
@@ -149,8 +145,6 @@ public final class ReshapeOrders {
         return Directory.of(order.half().group(), order.level(), groups).withAbsent(directory.absent());
     }
 
-    // --- merges ----------------------------------------------------------------------------------------------------
-
     /** Merges a group that this agent leads into another. */
     public void merge(LocalGroup membership, Descriptor into) {
         TreeMessage.Merge order =
@@ -183,8 +177,6 @@ public final class ReshapeOrders {
         }
         local.observe(new TreeEvent.Regrouped(level, order.group(), into.group()));
     }
-
-    // --- redirects -------------------------------------------------------------------------------------------------
 
     /** Returns whether a group is known to be dissolved. */
     public boolean isDissolved(long group) {

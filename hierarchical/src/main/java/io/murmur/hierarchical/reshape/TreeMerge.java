@@ -67,8 +67,6 @@ public final class TreeMerge {
         this.reports = reports;
     }
 
-    // --- discovery -------------------------------------------------------------------------------------------------
-
     /** Updates the seeds, and sends discovery messages if this agent leads a separate tree. */
     public void tick(List<Address> currentSeeds) {
         seeds = currentSeeds;
@@ -172,8 +170,6 @@ public final class TreeMerge {
             groups.tree(groups.tree().upTo(level - 1));
         }
     }
-
-    // --- merging ---------------------------------------------------------------------------------------------------
 
     /**
      * Handles a discovery message, which carries the sender's chain. The sender must appear in that chain, or be

@@ -78,8 +78,6 @@ final class Multicast {
         return queue == null || queue.size() < settings.waitingMax();
     }
 
-    // --- starting a multicast --------------------------------------------------------------------------------------
-
     /** Multicasts an entry that this agent wrote. */
     void spread(Entry entry) {
         int top = tree.get().top();
@@ -150,8 +148,6 @@ final class Multicast {
             queue().add(new OutgoingBatch.Target(to, group, carry), entry, hops);
         }
     }
-
-    // --- jobs ------------------------------------------------------------------------------------------------------
 
     /** Handles a job. The datagram's entries have already been applied. */
     void receive(SpreadMessage.Carry carry, DatagramReader datagram, Reply reply) {
@@ -346,8 +342,6 @@ final class Multicast {
                 && member.id() != local.id()
                 && (group == null || group.numberOf(member.id()) < 0);
     }
-
-    // --- timers ----------------------------------------------------------------------------------------------------
 
     void fire(long firedTurn) {
         if (firedTurn == turn) {

@@ -51,8 +51,6 @@ public final class TreeDissemination implements Dissemination {
         this.budget = new Budget(local, settings);
     }
 
-    // --- inputs ----------------------------------------------------------------------------------------------------
-
     /** Handles a multicast message. */
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
         SpreadMessage message = SpreadCodec.read(body);
@@ -123,8 +121,6 @@ public final class TreeDissemination implements Dissemination {
         }
     }
 
-    // --- queries from gossip ---------------------------------------------------------------------------------------
-
     /** Returns whether there is capacity for another write. */
     @Override
     public boolean acceptsWrites() {
@@ -174,8 +170,6 @@ public final class TreeDissemination implements Dissemination {
         int top = tree.get().top();
         return top == 0 ? 2 : top + 3;
     }
-
-    // --- components ------------------------------------------------------------------------------------------------
 
     private PendingOffers offered() {
         if (offered == null) {

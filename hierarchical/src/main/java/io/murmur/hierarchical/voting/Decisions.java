@@ -91,8 +91,6 @@ public final class Decisions {
         return local.tools().hasher();
     }
 
-    // --- inputs ----------------------------------------------------------------------------------------------------
-
     /** Restores the state persisted before a restart. */
     public void start() {
         Map<String, Bytes> records = store.open(authority, signatures, hasher());
@@ -168,8 +166,6 @@ public final class Decisions {
             voter = follower.voter();
         }
     }
-
-    // --- entries ---------------------------------------------------------------------------------------------------
 
     /** Handles an entry that is new in the state. */
     public void onEntry(Entry entry) {
@@ -260,8 +256,6 @@ public final class Decisions {
         Chain chain = follower.chain();
         return chain != null && questionIntake.isUndecided(question, chain);
     }
-
-    // --- application requests --------------------------------------------------------------------------------------
 
     /** Casts this agent's ballot. An agent cannot change its choice for a question. */
     public VoteOutcome vote(long nowNanos, Hash question, int choice) {

@@ -99,8 +99,6 @@ final class QuestionIntake {
                 || lists.confirmed(chain, position).contains(id);
     }
 
-    // --- entries ---------------------------------------------------------------------------------------------------
-
     void onListEntry(Entry entry) {
         lists.onEntry(entry);
         isStale = true;
@@ -184,8 +182,6 @@ final class QuestionIntake {
     private @Nullable Entry entry(Bytes key) {
         return local.state().get(Scope.SWARM, key.toArray(), local.tools().hasher());
     }
-
-    // --- periodic review -------------------------------------------------------------------------------------------
 
     /** Evaluates all questions again if the chain or the lists have changed. Returns whether it did. */
     boolean review(Chain chain) {

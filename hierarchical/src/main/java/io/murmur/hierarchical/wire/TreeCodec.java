@@ -40,8 +40,6 @@ public final class TreeCodec {
 
     private TreeCodec() {}
 
-    // --- writing ---------------------------------------------------------------------------------------------------
-
     /** Returns the message's canonical encoding, at most {@value #BYTES_MAX} bytes. */
     public static Bytes write(TreeMessage message) {
         ByteBuffer to = ByteBuffer.allocate(capacity(message)).put((byte) Family.TREE);
@@ -175,8 +173,6 @@ public final class TreeCodec {
         to.putLong(half.group());
         TreeParts.contacts(to, half.nodes());
     }
-
-    // --- reading ---------------------------------------------------------------------------------------------------
 
     /** Decodes a message, or returns null if the bytes are malformed. */
     public static @Nullable TreeMessage read(Bytes bytes) {

@@ -35,8 +35,6 @@ final class TreeParts {
 
     private TreeParts() {}
 
-    // --- writing ---------------------------------------------------------------------------------------------------
-
     static void absences(ByteBuffer to, List<MissingGroup> absences) {
         to.put((byte) absences.size());
         absences.forEach(absence -> absence(to, absence));
@@ -118,8 +116,6 @@ final class TreeParts {
         to.putInt(summary.loads()).putLong(summary.asOfMillis());
         flag(to, summary.absent());
     }
-
-    // --- reading ---------------------------------------------------------------------------------------------------
 
     static Descriptor readDescriptor(RecordReader from) {
         long group = from.u64();

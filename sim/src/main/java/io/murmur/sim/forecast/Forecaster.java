@@ -92,8 +92,6 @@ public final class Forecaster {
         double millis();
     }
 
-    // --- measurements ---
-
     private double update() {
         int writer = any(swarm::running);
         byte[] key = ("followed-" + draws).getBytes(StandardCharsets.UTF_8);
@@ -159,8 +157,6 @@ public final class Forecaster {
                 : null;
         return group == null ? 0 : group.group();
     }
-
-    // --- time and randomness ---
 
     private IntStream running() {
         return IntStream.range(0, swarm.capacity()).filter(swarm::running);

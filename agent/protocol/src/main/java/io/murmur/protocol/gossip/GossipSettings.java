@@ -70,52 +70,28 @@ public record GossipSettings(
     }
 
     public GossipSettings withFanout(int newFanout) {
-        return new GossipSettings(
-                newFanout,
-                intervalNanos,
-                newsIntervalNanos,
-                hotIntervalNanos,
-                quietRounds,
-                quietIntervalNanosMax,
-                uniformShare,
-                newsMax,
-                datagramsPerContact,
-                repairsPerInterval,
-                driftNanosMax,
-                tombstoneNanos,
-                contentBytesMax,
-                convergenceSamples);
+        return with(newFanout, quietRounds, quietIntervalNanosMax, convergenceSamples);
     }
 
     /**
      * Returns a copy with another back-off, for agents that get updates by multicast and gossip only for anti-entropy.
      */
     public GossipSettings withQuiet(int rounds, long intervalNanosMax) {
+        return with(fanout, rounds, intervalNanosMax, convergenceSamples);
+    }
+
+    public GossipSettings withConvergenceSamples(int samples) {
+        return with(fanout, quietRounds, quietIntervalNanosMax, samples);
+    }
+
+    private GossipSettings with(int newFanout, int rounds, long intervalNanosMax, int samples) {
         return new GossipSettings(
-                fanout,
+                newFanout,
                 intervalNanos,
                 newsIntervalNanos,
                 hotIntervalNanos,
                 rounds,
                 intervalNanosMax,
-                uniformShare,
-                newsMax,
-                datagramsPerContact,
-                repairsPerInterval,
-                driftNanosMax,
-                tombstoneNanos,
-                contentBytesMax,
-                convergenceSamples);
-    }
-
-    public GossipSettings withConvergenceSamples(int samples) {
-        return new GossipSettings(
-                fanout,
-                intervalNanos,
-                newsIntervalNanos,
-                hotIntervalNanos,
-                quietRounds,
-                quietIntervalNanosMax,
                 uniformShare,
                 newsMax,
                 datagramsPerContact,

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Event {
 
-    // --- agent -----------------------------------------------------------------------------------------------------
-
     /** The agent moved to another lifecycle state. */
     record LifecycleChanged(Lifecycle lifecycle) implements Event {}
 
@@ -51,8 +49,6 @@ public sealed interface Event {
         }
     }
 
-    // --- gossip ----------------------------------------------------------------------------------------------------
-
     /**
      * A gossip round started.
      *
@@ -84,8 +80,6 @@ public sealed interface Event {
 
     /** The agent started a Merkle trie comparison with a peer. */
     record RepairStarted(long peer) implements Event {}
-
-    // --- state -----------------------------------------------------------------------------------------------------
 
     /**
      * This agent wrote an entry.
@@ -170,8 +164,6 @@ public sealed interface Event {
     /** A fetch failed after trying several members. */
     record ContentMissing(Hash content) implements Event {}
 
-    // --- membership ------------------------------------------------------------------------------------------------
-
     /** A probe completed. */
     record ProbeCompleted(long target, ProbeOutcome outcome, long durationNanos) implements Event {}
 
@@ -218,8 +210,6 @@ public sealed interface Event {
 
     /** The local health multiplier changed; 0 is healthy (Lifeguard §IV-A). */
     record AwarenessChanged(int awareness) implements Event {}
-
-    // --- extension -------------------------------------------------------------------------------------------------
 
     /** An event defined by an {@link Extension}, or by another component outside this package. */
     non-sealed interface Extended extends Event {}

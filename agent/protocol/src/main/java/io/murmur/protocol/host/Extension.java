@@ -28,8 +28,6 @@ public interface Extension {
         return Dissemination.NONE;
     }
 
-    // --- inputs ----------------------------------------------------------------------------------------------------
-
     /** Receives the seeds: before the start, and whenever the host resolves them again. */
     default void seeds(SeedList seeds) {}
 
@@ -63,8 +61,6 @@ public interface Extension {
     /** Called when the agent is about to leave. */
     default void leave() {}
 
-    // --- joining ---------------------------------------------------------------------------------------------------
-
     /** Sends this protocol's own join request to a seed. Returns false to let the agent send a plain join. */
     default boolean requestsJoin(Address seed) {
         return false;
@@ -83,8 +79,6 @@ public interface Extension {
     default boolean entersGroup(long group) {
         return false;
     }
-
-    // --- queries ---------------------------------------------------------------------------------------------------
 
     /**
      * Returns whether every group is reachable, as far as this protocol knows. Tombstones are not collected otherwise.

@@ -26,8 +26,6 @@ public final class SendLimiter {
         this.urgentMaxNext = urgentMax;
     }
 
-    // --- accounting ------------------------------------------------------------------------------------------------
-
     /**
      * Acquires budget for one datagram. Returns false if none is left in this interval.
      *
@@ -74,8 +72,6 @@ public final class SendLimiter {
         return entries || waiting <= 0 ? regular : regular - waiting - budget.responseReserve();
     }
 
-    // --- reservations ----------------------------------------------------------------------------------------------
-
     /** Reserves budget for queued entries, from the next interval on. */
     public void reserveForEntries(int datagrams) {
         entriesWaitingNext = datagrams;
@@ -89,8 +85,6 @@ public final class SendLimiter {
     public void reserveForUrgent(int datagrams) {
         urgentMaxNext = (short) datagrams;
     }
-
-    // --- counters --------------------------------------------------------------------------------------------------
 
     /** Returns this interval's budget without the urgent reserve. */
     public int regularMax() {

@@ -67,8 +67,6 @@ public final class Membership implements Piggyback {
         return discovery;
     }
 
-    // --- claims ----------------------------------------------------------------------------------------------------
-
     /** Applies the claims in a datagram. */
     public void applyClaims(DatagramReader datagram) {
         for (int i = 0; i < datagram.size(); i++) {
@@ -200,8 +198,6 @@ public final class Membership implements Piggyback {
         discovery.onClaim(member, forwarded);
     }
 
-    // --- duplicate identities --------------------------------------------------------------------------------------
-
     private DuplicateDetector duplicates() {
         DuplicateDetector known = duplicates;
         if (known == null) {
@@ -225,8 +221,6 @@ public final class Membership implements Piggyback {
     public void onDuplicateTimer(long turn) {
         duplicates().fire(turn);
     }
-
-    // --- suspicion -------------------------------------------------------------------------------------------------
 
     /** Suspects a member that failed this agent's own probe. */
     private void suspect(Member target) {
@@ -276,8 +270,6 @@ public final class Membership implements Piggyback {
         all.scheduleNext();
     }
 
-    // --- probes ----------------------------------------------------------------------------------------------------
-
     public Prober prober() {
         return prober;
     }
@@ -314,8 +306,6 @@ public final class Membership implements Piggyback {
         }
     }
 
-    // --- rosters ---------------------------------------------------------------------------------------------------
-
     public RosterSync rosters() {
         RosterSync known = rosters;
         if (known == null) {
@@ -351,8 +341,6 @@ public final class Membership implements Piggyback {
         });
     }
 
-    // --- leaving ---------------------------------------------------------------------------------------------------
-
     /** Announces that this agent is leaving. From now on it does not count itself as live. */
     public void leave() {
         Member gone = local.self().with(Status.LEFT);
@@ -360,8 +348,6 @@ public final class Membership implements Piggyback {
         local.enter(Lifecycle.LEAVING);
         claims.add(gone, local.id());
     }
-
-    // --- piggyback -------------------------------------------------------------------------------------------------
 
     @Override
     public void fill(DatagramWriter datagram, int bytesMax) {

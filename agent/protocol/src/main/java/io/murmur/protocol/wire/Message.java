@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** One message inside a datagram. */
 public sealed interface Message {
 
-    // --- push-pull -------------------------------------------------------------------------------------------------
-
     /** Opens an exchange: the receiver compares its root with the one in the header. The sender picks the number. */
     record Digest(int exchange) implements Message {}
 
@@ -93,8 +91,6 @@ public sealed interface Message {
      */
     record Chunk(Hash content, int total, int offset, Bytes part) implements Message {}
 
-    // --- membership ------------------------------------------------------------------------------------------------
-
     /** Requests membership. The receiver responds with the members that it knows. */
     record Join(Member self) implements Message {}
 
@@ -129,8 +125,6 @@ public sealed interface Message {
 
     /** SWIM's ping-req: asks the receiver to probe a member on the sender's behalf. */
     record PingRequest(int sequence, long target, Address address) implements Message {}
-
-    // --- extension -------------------------------------------------------------------------------------------------
 
     /** An opaque message of the protocol extension, 1 to 65,535 bytes. */
     record Extension(Bytes body) implements Message {}

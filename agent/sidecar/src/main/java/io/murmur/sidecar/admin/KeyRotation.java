@@ -67,8 +67,6 @@ public final class KeyRotation implements Feature {
         return keys.ring();
     }
 
-    // --- operator requests -----------------------------------------------------------------------------------------
-
     /** Returns all members that have not left and their keys, starting with this agent. */
     public List<Holder> holders() {
         List<Holder> holders = new ArrayList<>();
@@ -257,8 +255,6 @@ public final class KeyRotation implements Feature {
             Thread.currentThread().interrupt();
         }
     }
-
-    // --- reconciliation at every agent -----------------------------------------------------------------------------
 
     /** Applies the newest plan and publishes this agent's key numbers. */
     @Override

@@ -95,13 +95,13 @@ public final class OwnPassport {
     }
 
     private void validate(Passport passport, long nowMillis) {
-        Passport.ValidationError flaw = passport.validate(authority, nowMillis, signatures, hasher);
-        if (flaw == null && passport.key().equals(self)) {
+        Passport.ValidationError error = passport.validate(authority, nowMillis, signatures, hasher);
+        if (error == null && passport.key().equals(self)) {
             accept(passport);
             return;
         }
         reject(
-                switch (flaw) {
+                switch (error) {
                     case FOREIGN -> file + " is not signed by the key in security.authority";
                     case EARLY ->
                         file + " is not valid before " + time(passport.fromMillis())

@@ -112,8 +112,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 .log(System.Logger.Level.ERROR, "a request failed: " + request.path(), cause);
     }
 
-    // --- responses -------------------------------------------------------------------------------------------------
-
     private void write(ChannelHandlerContext context, ApiResponse response, Exchange exchange) {
         responsePending = false;
         if (response.stream != null && !exchange.head) {
@@ -194,8 +192,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         watch = stream.start(context.channel());
         assembler.close(context);
     }
-
-    // --- the connection --------------------------------------------------------------------------------------------
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {

@@ -113,8 +113,6 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                         .problems(ProblemKind.JOINING));
     }
 
-    // --- lookups ----------------------------------------------------------------------------------------------------
-
     private ApiResponse list() {
         List<ServiceDocument> all = new ArrayList<>();
         for (String name : services.names()) {
@@ -185,8 +183,6 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                 new HostPort(instance.spec().address(), instance.spec().port()).toString();
         return new TargetDocument(List.of(endpoint), labels);
     }
-
-    // --- registration -----------------------------------------------------------------------------------------------
 
     private static String name(ApiRequest request) throws ApiException {
         return new String(request.key(), StandardCharsets.UTF_8);

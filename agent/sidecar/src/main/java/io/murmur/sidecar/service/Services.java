@@ -69,8 +69,6 @@ public final class Services implements Feature {
      */
     public record Search(List<Where> where, boolean includeUnhealthy, boolean shuffled, int limit) {}
 
-    // --- lookups ----------------------------------------------------------------------------------------------------
-
     /** Returns the names of all services that have an instance at a live agent. */
     public List<String> names() {
         return catalogue.names().stream()
@@ -132,8 +130,6 @@ public final class Services implements Feature {
     void removeListener(Runnable listener) {
         catalogue.removeListener(listener);
     }
-
-    // --- this agent's services and tags -----------------------------------------------------------------------------
 
     /**
      * Registers an application's service.

@@ -244,8 +244,6 @@ public final class DiskStore implements Store, Saver.Source {
         return restored;
     }
 
-    // --- saving ----------------------------------------------------------------------------------------------------
-
     @Override
     public void saveIncarnation(long incarnation) {
         synchronized (this) {
@@ -297,8 +295,6 @@ public final class DiskStore implements Store, Saver.Source {
         }
     }
 
-    // --- on the saver's thread -------------------------------------------------------------------------------------
-
     /** Writes the watermark before the entries, so that entries collected below it cannot reappear. */
     @Override
     public void write(StoreFile file) {
@@ -334,8 +330,6 @@ public final class DiskStore implements Store, Saver.Source {
         durable = written;
         decisions.synced();
     }
-
-    // --- shutdown --------------------------------------------------------------------------------------------------
 
     @Override
     public void close() {

@@ -91,8 +91,6 @@ final class Saver {
         thread.start();
     }
 
-    // --- thread-safe -----------------------------------------------------------------------------------------------
-
     /** Requests a round, and raises a trouble if the current one is stuck. */
     void save() {
         boolean slow;
@@ -145,8 +143,6 @@ final class Saver {
     private void logLoss(String cause) {
         LOG.log(Logger.Level.ERROR, "the last writes could not be saved to " + dataDir.path() + ": " + cause);
     }
-
-    // --- on the saver's thread -------------------------------------------------------------------------------------
 
     private void run() {
         Round round = next();

@@ -97,8 +97,6 @@ final class StoreFile {
         return file.getCurrentVersion();
     }
 
-    // --- reading ---------------------------------------------------------------------------------------------------
-
     List<Entry> entries(Hasher hasher) throws CorruptException {
         List<Entry> found = new ArrayList<>();
         for (MVMap<byte[], byte[]> map : List.of(entries, homeEntries)) {
@@ -129,8 +127,6 @@ final class StoreFile {
             into.restore(hasher.value(content, 0, content.length), bytes);
         }
     }
-
-    // --- writing ---------------------------------------------------------------------------------------------------
 
     /** Makes the map equal to {@code wanted}, writing only the differences. */
     static <K> void write(Map<K, byte[]> wanted, MVMap<K, byte[]> map) {
@@ -255,8 +251,6 @@ final class StoreFile {
         key.write(bytes, 0);
         return bytes;
     }
-
-    // --- durability ------------------------------------------------------------------------------------------------
 
     /** Writes the changes to the operating system, without syncing. Returns whether there were any. */
     boolean commit() {

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.manual;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.manual.Page;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ArchitecturePageTest {
     private static final String MAIN = "/src/main/java/io/murmur/";
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?io\\.murmur\\.([a-z.]+)\\.[A-Z]");
-    private static final Pattern SUMMARY = Pattern.compile("/\\*\\*\\s*(.*?)(?:\\.\\s|\\s*\\*/)");
+    private static final Pattern SUMMARY = Pattern.compile("/\\*\\*\\s*(.*?)(?:(?<! al)\\.\\s|\\s*\\*/)");
     private static final Pattern LINK = Pattern.compile("\\{@(?:link|code)\\s+(?:[a-z]+\\.)*([^}]*)}");
 
     /** Modules that are not listed here come last. */
@@ -95,15 +95,12 @@ class ArchitecturePageTest {
         List<SourcePackage> left = new ArrayList<>(packages);
         List<SourcePackage> ordered = new ArrayList<>();
         while (!left.isEmpty()) {
-            List<SourcePackage> layer = left.stream()
+            SourcePackage next = left.stream()
                     .filter(one -> left.stream().noneMatch(other -> one.imports.contains(other.name)))
-                    .toList();
-            assertFalse(
-                    layer.isEmpty(),
-                    () -> "a cycle among "
-                            + left.stream().map(SourcePackage::name).toList());
-            ordered.addAll(layer);
-            left.removeAll(layer);
+                    .min(Comparator.comparing(SourcePackage::name))
+                    .orElseThrow(() -> new AssertionError("a cycle among " + left));
+            ordered.add(next);
+            left.remove(next);
         }
         return ordered;
     }

@@ -190,8 +190,6 @@ public final class Spans {
             return end();
         }
 
-        // --- gossip ------------------------------------------------------------------------------------------------
-
         private void round(Event.RoundStarted round) {
             root(MurmurSpans.gossipRoundInternal(tracer, round.contacts(), round.rumours()));
         }
@@ -235,8 +233,6 @@ public final class Spans {
             return root(MurmurSpans.fetchClient(tracer, outcome, content));
         }
 
-        // --- membership --------------------------------------------------------------------------------------------
-
         private void probe(Event.ProbeCompleted probe) {
             durationNanos = probe.durationNanos();
             ProbeOutcome outcome = Vocabulary.of(probe.outcome());
@@ -251,8 +247,6 @@ public final class Spans {
             start(MurmurSpans.changeInternal(tracer, change.type()), root, null);
             builder().setAllAttributes(change.attributes());
         }
-
-        // --- the hierarchy -----------------------------------------------------------------------------------------
 
         private void rejected(MessageFamily family, long from, String reason) {
             received(reason)
@@ -300,8 +294,6 @@ public final class Spans {
         private Recording multicast(MulticastStep step, int entries) {
             return start(MurmurSpans.multicastInternal(tracer, entries, step), Operation.root(trace), null);
         }
-
-        // --- the span ----------------------------------------------------------------------------------------------
 
         /** Starts the operation's first span, which is the trace's root unless a parent was propagated. */
         private Recording root(SpanBuilder span) {

@@ -66,8 +66,6 @@ public final class Chain {
         this.certificates = results.certificates();
     }
 
-    // --- voters ----------------------------------------------------------------------------------------------------
-
     public Epoch epoch() {
         return epoch;
     }
@@ -105,8 +103,6 @@ public final class Chain {
         Block last = block(height - 1);
         return last == null || last.epoch() != epoch.number() ? Hash.ZERO : last.nextEpoch();
     }
-
-    // --- blocks ----------------------------------------------------------------------------------------------------
 
     /** Returns a counter that changes with each block and each epoch. */
     public long version() {
@@ -298,8 +294,6 @@ public final class Chain {
         results.trim(recent(), changes);
         return changes;
     }
-
-    // --- questions -------------------------------------------------------------------------------------------------
 
     public boolean isClosed(Hash question) {
         return closed.contains(question);

@@ -47,8 +47,6 @@ public final class Passports {
         this.hasher = hasher;
     }
 
-    // --- names -----------------------------------------------------------------------------------------------------
-
     /** Returns the key under which an agent publishes its passport. */
     public static byte[] key(Bytes publicKey, Hasher hasher) {
         return DecisionNames.key(VoterDirectory.identity(publicKey, hasher), DecisionNames.PASSPORT);
@@ -72,8 +70,6 @@ public final class Passports {
                 ? Revocation.read(Bytes.of(entry.value()))
                 : null;
     }
-
-    // --- entries ---------------------------------------------------------------------------------------------------
 
     /**
      * Handles an entry under an owned key, ignoring all but passports and revocations.
@@ -136,8 +132,6 @@ public final class Passports {
         }
         return true;
     }
-
-    // --- queries ---------------------------------------------------------------------------------------------------
 
     /** Returns an agent's newest passport, even if it is expired or revoked; null if none is known. */
     public @Nullable Passport passport(Bytes publicKey) {
