@@ -109,7 +109,7 @@ class DatagramProperties {
                 assertArrayEquals(before, Arrays.copyOf(buffer, writer.length()));
             }
         }
-        assertTrue(writer.length() <= capacity && writer.capacity() == capacity - writer.length());
+        assertTrue(writer.length() <= capacity && writer.remaining() == capacity - writer.length());
         assertNull(reader.read(buffer, 0, writer.length()));
         assertEquals(packed, reader.messages());
         boolean entries = packed.stream()
