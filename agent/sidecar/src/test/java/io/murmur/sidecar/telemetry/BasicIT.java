@@ -27,7 +27,7 @@ class BasicIT {
      * Series that exist only after a death, a lost span or a pattern, or in a swarm with voters, passports or a ledger.
      */
     private static final Pattern CONDITIONAL = Pattern.compile(
-            "murmur_member_dead|error_type|murmur_(agent_voter|decision_|question_|passport_|ledger_|swarm_patterns)");
+            "murmur_member_dead|error_type|\"quorum\"|murmur_(agent_voter|decision_|question_|passport_|ledger_|swarm_patterns)");
 
     @TempDir
     private Path directory = Path.of("");

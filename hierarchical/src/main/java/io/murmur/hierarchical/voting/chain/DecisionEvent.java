@@ -52,6 +52,6 @@ public sealed interface DecisionEvent extends Event.Extended {
         /** The signature does not match the voter that the message names. */
         FORGED,
         /** The message names a voter outside the voter set. */
-        UNKNOWN_VOTER
+        STRANGER
     }
 }

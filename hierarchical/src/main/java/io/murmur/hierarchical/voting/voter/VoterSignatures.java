@@ -28,7 +28,7 @@ final class VoterSignatures {
      */
     boolean verify(int voter, Hash subject, Bytes signature, long sender) {
         DecisionEvent.Reason reason = voter >= voters.size()
-                ? DecisionEvent.Reason.UNKNOWN_VOTER
+                ? DecisionEvent.Reason.STRANGER
                 : check.verify(voters.get(voter).key(), subject, signature) ? null : DecisionEvent.Reason.FORGED;
         if (reason != null) {
             local.observe(new DecisionEvent.Rejected(sender, reason));
