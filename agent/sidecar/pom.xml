@@ -213,6 +213,10 @@
           <artifactId>opentelemetry-sdk-testing</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+        </dependency>
       </dependencies>
     </profile>
     <!-- Long tests measure, so each has the machine to itself. -->

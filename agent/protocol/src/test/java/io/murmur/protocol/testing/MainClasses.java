@@ -9,6 +9,6 @@ import com.tngtech.archunit.core.importer.Location;
 public final class MainClasses implements ImportOption {
     @Override
     public boolean includes(Location location) {
-        return !location.contains("/target/test-");
+        return !location.contains("/target/test-") && !location.contains("-tests.jar");
     }
 }

@@ -1,33 +1,26 @@
-package io.murmur.fidelity;
+package io.murmur.sidecar;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.murmur.protocol.testing.MainClasses;
 
-/** Rules for all modules with more than one package. They are here because this module depends on all of those. */
-@AnalyzeClasses(packages = "io.murmur", importOptions = ArchitectureTest.WithoutTests.class)
+/** Rules for the sidecar and every module on its class path, which is all but the simulator and the client. */
+@AnalyzeClasses(packages = "io.murmur", importOptions = MainClasses.class)
 class ArchitectureTest {
+    /** Features depend on the HTTP server, so this also keeps the server free of them. */
     @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("io.murmur.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule onlyCommandsStartASidecar = noClasses()
+    static final ArchRule onlyCommandsDependOnTheAssembly = noClasses()
             .that()
             .resideOutsideOfPackages("io.murmur.sidecar.run", "io.murmur.sidecar.cli..", "io.murmur.sidecar.demo")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.murmur.sidecar.run");
-
-    static final class WithoutTests implements ImportOption {
-        @Override
-        public boolean includes(Location location) {
-            return !location.contains("/target/test-") && !location.contains("-tests.jar");
-        }
-    }
 }
