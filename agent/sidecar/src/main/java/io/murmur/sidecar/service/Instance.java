@@ -20,11 +20,19 @@ import org.jspecify.annotations.Nullable;
  * @param zone the agent's zone
  * @param spec the service, with its address filled in
  * @param persistent whether it was registered through the API, so that the agent restores it from this entry after a restart
+ * @param defaultAddress whether it is persistent and was registered without an address, so that it moves with its agent
  * @param health the result of the last check
  * @param version the version of the entry; 0 before it is published
  */
 public record Instance(
-        long owner, String agent, Zone zone, ServiceSpec spec, boolean persistent, CheckResult health, long version) {
+        long owner,
+        String agent,
+        Zone zone,
+        ServiceSpec spec,
+        boolean persistent,
+        boolean defaultAddress,
+        CheckResult health,
+        long version) {
     private static final String COMMAND = "command";
 
     public InetAddress address() {
@@ -44,6 +52,7 @@ public record Instance(
         values.put("address", spec.address());
         values.put("port", Integer.toString(spec.port()));
         values.put("kept", Boolean.toString(persistent));
+        values.put("defaultAddress", defaultAddress ? "true" : "");
         values.put("healthy", Boolean.toString(health.healthy()));
         values.put("reason", health.reason());
         values.put("http", check.http());
@@ -64,45 +73,46 @@ public record Instance(
 
     /** Decodes an instance, or returns null if the value is malformed. */
     static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
-        EntryFields facts = EntryFields.read(value);
-        if (facts == null || !IpLiteral.isAddress(facts.value("address"))) {
+        EntryFields fields = EntryFields.read(value);
+        if (fields == null || !IpLiteral.isAddress(fields.value("address"))) {
             return null;
         }
         try {
             ServiceSpec spec = new ServiceSpec(
                     name,
                     id.equals(name) ? "" : id,
-                    facts.value("address"),
-                    Integer.parseInt(facts.value("port")),
-                    facts.tags(),
-                    check(facts));
+                    fields.value("address"),
+                    Integer.parseInt(fields.value("port")),
+                    fields.tags(),
+                    check(fields));
             spec.requireComplete();
             return new Instance(
                     owner,
-                    facts.value("agent"),
-                    new Zone(facts.value("zone")),
+                    fields.value("agent"),
+                    new Zone(fields.value("zone")),
                     spec,
-                    facts.value("kept").equals("true"),
-                    new CheckResult(facts.value("healthy").equals("true"), facts.value("reason")),
+                    fields.value("kept").equals("true"),
+                    fields.value("defaultAddress").equals("true"),
+                    new CheckResult(fields.value("healthy").equals("true"), fields.value("reason")),
                     version);
         } catch (IllegalArgumentException | ArithmeticException e) {
             return null;
         }
     }
 
-    private static CheckSpec check(EntryFields facts) {
+    private static CheckSpec check(EntryFields fields) {
         CheckSpec none = CheckSpec.NONE;
         return new CheckSpec(
-                facts.value("http"),
-                facts.value("tcp"),
-                duration(facts, "ttl", none.ttl()),
-                facts.value(COMMAND).isEmpty() ? List.of() : List.of(COMMAND),
-                duration(facts, "every", none.every()),
-                duration(facts, "within", none.within()));
+                fields.value("http"),
+                fields.value("tcp"),
+                duration(fields, "ttl", none.ttl()),
+                fields.value(COMMAND).isEmpty() ? List.of() : List.of(COMMAND),
+                duration(fields, "every", none.every()),
+                duration(fields, "within", none.within()));
     }
 
-    private static ConfigDuration duration(EntryFields facts, String name, ConfigDuration fallback) {
-        String text = facts.value(name);
+    private static ConfigDuration duration(EntryFields fields, String name, ConfigDuration fallback) {
+        String text = fields.value(name);
         return text.isEmpty() ? fallback : ConfigDuration.parse(text);
     }
 }

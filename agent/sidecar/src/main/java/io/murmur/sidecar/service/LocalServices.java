@@ -47,13 +47,15 @@ final class LocalServices implements AutoCloseable {
     private static final class Registration {
         private final ServiceSpec spec;
         private final boolean persistent;
+        private final boolean defaultAddress;
         private final CompletableFuture<@Nullable Outcome> published = new CompletableFuture<>();
         private @Nullable CheckResult health;
         private @Nullable Future<?> checks;
 
-        Registration(ServiceSpec spec, boolean persistent) {
+        Registration(ServiceSpec spec, boolean persistent, boolean defaultAddress) {
             this.spec = spec;
             this.persistent = persistent;
+            this.defaultAddress = defaultAddress;
         }
 
         private String entryName() {
@@ -110,7 +112,7 @@ final class LocalServices implements AutoCloseable {
         if (before == null) {
             var _ = deregister(rejected.spec.label());
         } else {
-            var _ = add(before.spec, true);
+            var _ = add(before.defaultAddress ? at("", before.spec) : before.spec, true);
         }
     }
 
@@ -120,7 +122,10 @@ final class LocalServices implements AutoCloseable {
 
     /** Does not enforce the limit on services; the configuration validates its own. */
     private Registration add(ServiceSpec service, boolean persistent) {
-        Registration registration = new Registration(withAddress(service), persistent);
+        Registration registration = new Registration(
+                withAddress(service),
+                persistent,
+                persistent && service.address().isEmpty());
         Registration before = services.put(service.label(), registration);
         if (before != null) {
             before.cancelChecks();
@@ -139,11 +144,12 @@ final class LocalServices implements AutoCloseable {
 
     /** Restores a service after a restart. A restart is not a heartbeat, so an expired TTL stays expired. */
     synchronized void restore(Instance last) {
-        if (!last.health().equals(ttlExpired(last.spec()))) {
-            var _ = add(last.spec(), true);
+        ServiceSpec service = last.defaultAddress() ? at("", last.spec()) : last.spec();
+        if (!last.health().equals(ttlExpired(service))) {
+            var _ = add(service, true);
             return;
         }
-        Registration registration = new Registration(last.spec(), true);
+        Registration registration = new Registration(withAddress(service), true, last.defaultAddress());
         services.put(registration.spec.label(), registration);
         onResult(registration, last.health());
     }
@@ -153,9 +159,12 @@ final class LocalServices implements AutoCloseable {
     }
 
     private ServiceSpec withAddress(ServiceSpec service) {
-        String address = service.address().isEmpty()
-                ? Addresses.socket(node.self().address()).getAddress().getHostAddress()
-                : service.address();
+        return service.address().isEmpty()
+                ? at(Addresses.socket(node.self().address()).getAddress().getHostAddress(), service)
+                : service;
+    }
+
+    private static ServiceSpec at(String address, ServiceSpec service) {
         return new ServiceSpec(service.name(), service.id(), address, service.port(), service.tags(), service.check());
     }
 
@@ -237,6 +246,7 @@ final class LocalServices implements AutoCloseable {
                 node.self().zone(),
                 registration.spec,
                 registration.persistent,
+                registration.defaultAddress,
                 result,
                 0);
         return publisher

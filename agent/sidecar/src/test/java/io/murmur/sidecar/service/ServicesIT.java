@@ -13,6 +13,7 @@ import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -155,6 +156,25 @@ class ServicesIT {
         HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
         assertEquals(204, again.send(beat).statusCode());
         assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
+    }
+
+    @Test
+    void aDefaultAddressFollowsTheAgentAndAnExplicitOneStays(@TempDir Path directory) throws Exception {
+        String store = "store: {dataDir: '%s'}".formatted(directory);
+        Sidecar first = swarm.start(store);
+        register(Requests.to(first), "moves", "{port: 80}");
+        register(Requests.to(first), "stays", "{port: 80, address: \"127.0.0.1\"}");
+        swarm.stop(first);
+        Services services =
+                swarm.start(store + "\nagent: {advertise: '127.0.0.2:7946'}").services();
+        Eventually.until(() -> addresses(services, "moves").equals(List.of("127.0.0.2")));
+        assertEquals(List.of("127.0.0.1"), addresses(services, "stays"));
+    }
+
+    private static List<String> addresses(Services services, String name) {
+        return services.find(name, new Services.Search(List.of(), false, false, 10)).stream()
+                .map(instance -> instance.spec().address())
+                .toList();
     }
 
     @Test
