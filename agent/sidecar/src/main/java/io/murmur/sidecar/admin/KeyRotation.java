@@ -17,7 +17,7 @@ import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.WrappedKey;
 import java.io.IOException;
 import java.lang.System.Logger;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.FileSystemException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -282,7 +282,8 @@ public final class KeyRotation implements Feature {
         try {
             save(next);
         } catch (IOException e) {
-            warnOnce("the swarm has changed its keys to " + text(next) + ", and this agent cannot save them: " + e
+            warnOnce("the swarm has changed its keys to " + text(next) + ", and this agent cannot save them: "
+                    + (e instanceof FileSystemException ? e : e.getMessage())
                     + ". Change them by hand and run `murmur reload`");
             return;
         }
@@ -294,7 +295,7 @@ public final class KeyRotation implements Feature {
     private void save(Keyring next) throws IOException {
         KeyFile file = source.keyFile(node.config());
         if (file == null) {
-            throw new NoSuchFileException("security.keyFile");
+            throw new IOException("it has no security.keyFile");
         }
         List<String> saved = file.read();
         if (saved.equals(next.encoded())) {

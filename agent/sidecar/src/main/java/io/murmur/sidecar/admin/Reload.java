@@ -38,7 +38,7 @@ public final class Reload {
     public record Result(List<String> applied, List<String> restart) {
         @Override
         public String toString() {
-            return (applied.isEmpty() ? "nothing changes now" : "in force now: " + String.join(", ", applied))
+            return (applied.isEmpty() ? "no changes applied" : "applied: " + String.join(", ", applied))
                     + (restart.isEmpty() ? "" : "; after a restart: " + String.join(", ", restart));
         }
     }
@@ -50,7 +50,7 @@ public final class Reload {
             LOG.log(Logger.Level.INFO, "reloaded the configuration: {0}", result);
             return result;
         } catch (OperationException e) {
-            LOG.log(Logger.Level.WARNING, "the configuration stays as it was: {0}", e.getMessage());
+            LOG.log(Logger.Level.WARNING, "the configuration is unchanged: {0}", e.getMessage());
             throw e;
         }
     }

@@ -34,12 +34,12 @@ class HangUpIT {
             assertEquals(
                     0,
                     new ProcessBuilder(kill, "-HUP", "" + agent.pid()).start().waitFor());
-            agent.await("it has read the file", () -> agent.log().contains("in force now: log.level"));
+            agent.await("it has read the file", () -> agent.log().contains("applied: log.level"));
             Files.writeString(file, yaml + "log: {level: loud}\n");
             assertEquals(
                     0,
                     new ProcessBuilder(kill, "-HUP", "" + agent.pid()).start().waitFor());
-            agent.await("it rejects the file", () -> agent.log().contains("the configuration stays as it was"));
+            agent.await("it rejects the file", () -> agent.log().contains("the configuration is unchanged"));
             agent.stop();
         }
     }

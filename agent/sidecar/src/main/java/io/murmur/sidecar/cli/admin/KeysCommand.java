@@ -105,7 +105,8 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String successMessage(String added) {
-            return "all agents have the key " + added + "; make it the primary with `murmur keys use " + added + "`";
+            return "all members that this agent sees have the key " + added
+                    + "; make it the primary with `murmur keys use " + added + "`";
         }
     }
 
@@ -131,7 +132,8 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String successMessage(String primary) {
-            return "all agents encrypt with the key " + primary + "; remove the old one with `murmur keys remove`";
+            return "all members that this agent sees encrypt with the key " + primary
+                    + "; remove the old one with `murmur keys remove`";
         }
     }
 
@@ -157,7 +159,7 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String successMessage(String removed) {
-            return "all agents have removed the key " + removed;
+            return "all members that this agent sees have removed the key " + removed;
         }
     }
 }

@@ -72,7 +72,9 @@ class ReloadIT {
         configure("ada", "info", "");
         try (Console console = Console.install(new PrintWriter(log), Config.DEFAULT.log());
                 Sidecar ada = start("ada", console)) {
-            assertTrue(CommandRun.at(ada, "keys", "add").expect(0).startsWith("all agents have the key "));
+            assertTrue(CommandRun.at(ada, "keys", "add")
+                    .expect(0)
+                    .startsWith("all members that this agent sees have the key "));
             List<String> row = List.of(CommandRun.at(ada, "keys").expect(0).split("\\s+"));
             String old = row.get(row.size() - 2);
             String added = row.getLast();
@@ -136,6 +138,6 @@ class ReloadIT {
         assertTrue(refused.err().contains("put the new key beside the old one"), refused.err());
         Files.writeString(key, keys);
         assertEquals(before, agent.node().config());
-        assertTrue(log.toString().contains("the configuration stays as it was"), log.toString());
+        assertTrue(log.toString().contains("the configuration is unchanged"), log.toString());
     }
 }
