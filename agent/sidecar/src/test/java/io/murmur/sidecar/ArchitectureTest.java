@@ -4,11 +4,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.murmur.protocol.testing.MainClasses;
 
 /** Rules for the sidecar and every module on its class path, which is all but the simulator and the client. */
+@ArchTag("slow")
 @AnalyzeClasses(packages = "io.murmur", importOptions = MainClasses.class)
 class ArchitectureTest {
     /** Features depend on the HTTP server, so this also keeps the server free of them. */
