@@ -6,6 +6,7 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
@@ -116,6 +117,23 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     public boolean hasMissing() {
         return former != null
                 && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
+    }
+
+    /**
+     * Returns the number of lost groups and units that are known at a level of the chain. Ask the leader or a node of
+     * that unit; other agents may not have its directory.
+     */
+    public int missing(int level) {
+        Directory directory = tree.directory(level);
+        int absent = directory == null ? 0 : directory.absent().size();
+        return absent + (level == tree.top() && hasMissing() ? 1 : 0);
+    }
+
+    /** Returns the lost groups and units that this agent knows of. */
+    public List<MissingGroup> lost() {
+        return tree.directories().stream()
+                .flatMap(directory -> directory.absent().stream())
+                .toList();
     }
 
     private FormerGroups former() {
