@@ -137,6 +137,19 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     /**
+     * Enters the initial tree with its leaders elected. Must be called before {@link #start}.
+     *
+     * @param levels the state of each group and unit of which the agent is a member, from level 0
+     */
+    public void enterElected(long nowNanos, List<ElectedStart> levels) {
+        local.now(nowNanos);
+        for (int level = 0; level < levels.size(); level++) {
+            levels.get(level).enter(level, local, groups, treeProtocol);
+        }
+        treeProtocol.assumeWhole();
+    }
+
+    /**
      * Starts in the initial tree, in the persisted group, or without a group. An agent without a group searches for
      * one, or founds the first if it has no seeds.
      */
@@ -146,11 +159,11 @@ public final class Hierarchy implements Extension, Decider {
             decisions.start();
         }
         Descriptor group = tree().unit(0);
-        if (group != null) {
-            groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
-        } else {
+        if (group == null) {
             startup = new Startup(local, settings, groups, moves);
             startup.start();
+        } else if (groups.at(0) == null) {
+            groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
         }
         scheduleTick(
                 (long) (local.random().nextDouble() * settings.formation().reportNanos())); // stagger the agents' ticks

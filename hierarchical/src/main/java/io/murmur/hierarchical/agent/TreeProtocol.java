@@ -254,6 +254,10 @@ final class TreeProtocol {
         return local.group() != 0 && reports.isWhole();
     }
 
+    void assumeWhole() {
+        reports.assumeWhole();
+    }
+
     Summaries summaries() {
         return summaries;
     }

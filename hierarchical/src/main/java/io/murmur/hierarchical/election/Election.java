@@ -44,6 +44,12 @@ public final class Election {
         context.start(nowNanos);
     }
 
+    /** Adopts the outcome of the first election. May be called only directly after {@link #start}. */
+    public void assume(long nowNanos, ElectedTerm outcome) {
+        context.nowNanos = nowNanos;
+        outcome.applyTo(context);
+    }
+
     /** Handles a message. {@code from} is the sender in the datagram's header. */
     public void receive(long nowNanos, long from, ElectionMessage message) {
         context.nowNanos = nowNanos;

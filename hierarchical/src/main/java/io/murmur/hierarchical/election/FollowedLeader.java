@@ -38,6 +38,15 @@ final class FollowedLeader {
         round = 0;
     }
 
+    /** Follows the leader of an {@link ElectedTerm}. */
+    void assume(long elected, Ids successors) {
+        leader = elected;
+        deputies = successors;
+        if (elected != context.id) {
+            lease.grant(elected, context.nowNanos + context.settings.leaseNanos());
+        }
+    }
+
     /** Records that this member won the current term. */
     void lead() {
         leader = context.id;

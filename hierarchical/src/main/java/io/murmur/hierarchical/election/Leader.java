@@ -38,13 +38,26 @@ final class Leader implements Role {
     private long persistDeadlineNanos = Long.MAX_VALUE;
 
     Leader(ElectionContext context, Poll votes) {
+        this(context, votes.granted(), votes.relays());
+    }
+
+    private Leader(ElectionContext context, Ids voters, Ids relays) {
         this.context = context;
         this.term = context.term();
         this.electedNanos = context.nowNanos;
         this.followers = new FollowerTracker(context.id, context.nowNanos);
         followers.setMembers(context.configuration().members());
-        followers.elected(votes.granted(), votes.relays());
+        followers.elected(voters, relays);
         this.rounds = new HeartbeatRounds(context, followers);
+    }
+
+    /** Returns the leader of an {@link ElectedTerm}, to which every follower has just granted a lease. */
+    static Leader leased(ElectionContext context) {
+        Leader leader = new Leader(context, context.configuration().members(), Ids.NONE);
+        int number = context.configuration().stamp().number();
+        leader.followers.all().forEach(follower -> follower.acknowledged(context.nowNanos, number, context.priority));
+        leader.leased = true;
+        return leader;
     }
 
     @Override
@@ -73,7 +86,14 @@ final class Leader implements Role {
     @Override
     public void enter() {
         context.followed.lead();
-        restamp();
+        if (leased) { // an assumed term: stagger the groups' heartbeats
+            relayDeadlineNanos =
+                    context.nowNanos + (long) (context.random.nextDouble() * context.settings.heartbeatNanos());
+            nextHeartbeatNanos = relayDeadlineNanos;
+            resetTimer();
+        } else {
+            restamp();
+        }
     }
 
     /**

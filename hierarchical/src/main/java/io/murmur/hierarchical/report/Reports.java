@@ -75,6 +75,13 @@ public final class Reports {
         whole = local.nowNanos() - absentNanos >= summaries.holdDownNanos();
     }
 
+    /** Assumes that every leader is reachable, and has been for the hold-down period. */
+    public void assumeWhole() {
+        reach = groups.tree().top();
+        whole = true;
+        absentNanos = local.nowNanos() - summaries.holdDownNanos();
+    }
+
     /** Reports to the leader of a group. */
     public void report(LocalGroup membership) {
         Contact leader = leader(membership);

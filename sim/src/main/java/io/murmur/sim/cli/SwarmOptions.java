@@ -9,6 +9,7 @@ import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Simulation;
+import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Chaos;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
@@ -54,6 +55,14 @@ final class SwarmOptions {
             description = "flat (default): every agent knows every other; hierarchical: a tree of groups of about 100.")
     @Nullable
     Topology topology;
+
+    @Option(
+            names = "--bootstrap",
+            paramLabel = "KIND",
+            description = "known (default): agents know their peers, and a tree elects its leaders first; seeds: agents"
+                    + " know a few seeds; elected: a tree that already has its leaders.")
+    @Nullable
+    Bootstrap bootstrap;
 
     @Option(
             names = "--timing",
@@ -170,7 +179,7 @@ final class SwarmOptions {
         } catch (ScenarioException e) {
             throw usageError(e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw usageError(scenario + " with these options: " + e.getMessage());
+            throw usageError((scenario == null ? "" : scenario + " with these options: ") + e.getMessage());
         }
     }
 
@@ -187,20 +196,26 @@ final class SwarmOptions {
                     fanout == null ? FANOUT_DEFAULT : fanout,
                     timing == null ? TimingKind.NETWORK : timing,
                     loss == null ? 0 : loss);
-            return topology == null ? calm : calm.withTopology(topology);
+            return shaped(calm);
         }
         Scenario update = Scenario.update(
                 agents == null ? AGENTS_DEFAULT : agents,
                 fanout == null ? FANOUT_DEFAULT : fanout,
                 timing == null ? TimingKind.LOCKSTEP : timing,
                 loss == null ? 0 : loss);
-        return topology == null ? update : update.withTopology(topology);
+        return shaped(update);
+    }
+
+    /** Applies {@code --bootstrap} and {@code --topology}. */
+    private Scenario shaped(Scenario base) {
+        Scenario started = bootstrap == null ? base : base.withBootstrap(bootstrap);
+        return topology == null ? started : started.withTopology(topology);
     }
 
     private Scenario adapted(Scenario read, @Nullable Integer agents) {
         Scenario adapted = agents == null ? read : read.withAgents(agents);
         adapted = fanout == null ? adapted : adapted.withFanout(fanout);
-        adapted = topology == null ? adapted : adapted.withTopology(topology);
+        adapted = shaped(adapted);
         adapted = timing == null ? adapted : adapted.withTiming(timing);
         return loss == null ? adapted : adapted.withLoss(loss);
     }
@@ -212,6 +227,7 @@ final class SwarmOptions {
         putIfSet(given, "agents", agents);
         putIfSet(given, "fanout", fanout);
         putIfSet(given, "topology", topology);
+        putIfSet(given, "bootstrap", bootstrap);
         putIfSet(given, "timing", timing);
         putIfSet(given, "loss", loss);
         putIfSet(given, "chaos", chaos);
@@ -224,6 +240,8 @@ final class SwarmOptions {
         scenario = scenario == null ? earlier.get("scenario") : scenario;
         fanout = fanout == null ? read(earlier, "fanout", Integer::valueOf) : fanout;
         topology = topology == null ? read(earlier, "topology", word -> Topology.valueOf(constant(word))) : topology;
+        bootstrap =
+                bootstrap == null ? read(earlier, "bootstrap", word -> Bootstrap.valueOf(constant(word))) : bootstrap;
         timing = timing == null ? read(earlier, "timing", word -> TimingKind.valueOf(constant(word))) : timing;
         loss = loss == null ? read(earlier, "loss", Double::valueOf) : loss;
         chaos = chaos == null ? read(earlier, "chaos", Double::valueOf) : chaos;

@@ -36,6 +36,7 @@ final class WhatIfOptions {
             "--agents",
             "--fanout",
             "--topology",
+            "--bootstrap",
             "--timing",
             "--loss",
             "--until",

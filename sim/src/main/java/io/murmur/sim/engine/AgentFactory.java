@@ -110,7 +110,7 @@ final class AgentFactory {
         HierarchySettings hierarchy = plan.hierarchy();
         return hierarchy == null
                 ? null
-                : new FormedTree(population, hierarchy, interner, GroupLayout.of(plan.agents()));
+                : new FormedTree(population, hierarchy, interner, GroupLayout.of(plan.agents()), plan.start());
     }
 
     /** Returns the election store of a shard's initial agents. */

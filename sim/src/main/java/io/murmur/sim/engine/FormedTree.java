@@ -1,6 +1,8 @@
 package io.murmur.sim.engine;
 
+import io.murmur.hierarchical.agent.ElectedStart;
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.election.ElectedTerm;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
@@ -8,11 +10,18 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.wire.Ids;
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A tree of groups that is already formed. Consecutive agents share a group, and consecutive groups share a unit. The
@@ -26,10 +35,20 @@ final class FormedTree {
     private final int agents;
     private final int groups;
     private final int zones;
+    private final boolean elected;
+    /** The outcome of each election, by level and number. Empty unless the tree starts elected. */
+    private final List<List<ElectedStart>> outcomes = new ArrayList<>();
+
     private final List<Roster> rosters = new ArrayList<>();
     private final List<List<KnownTree>> views = new ArrayList<>();
 
-    FormedTree(Population population, HierarchySettings settings, ValueInterner sharing, GroupLayout layout) {
+    FormedTree(
+            Population population,
+            HierarchySettings settings,
+            ValueInterner sharing,
+            GroupLayout layout,
+            Plan.Start start) {
+        this.elected = start == Plan.Start.ELECTED;
         this.population = population;
         this.settings = settings;
         this.sharing = sharing;
@@ -37,6 +56,19 @@ final class FormedTree {
         this.agents = layout.agents();
         this.groups = layout.groups();
         this.zones = layout.zones();
+        rosters.addAll(IntStream.range(0, groups)
+                .parallel()
+                .mapToObj(group -> population.roster(first(group), first(group + 1)))
+                .toList());
+        if (elected) {
+            outcomes.add(outcomes(groups, 0));
+            outcomes.add(outcomes(zones, 1));
+            outcomes.add(outcomes(zones > 1 ? 1 : 0, 2));
+        }
+        addViews();
+    }
+
+    private void addViews() {
         List<List<Descriptor>> byZone = new ArrayList<>();
         List<Descriptor> units = new ArrayList<>();
         for (int zone = 0; zone < zones; zone++) {
@@ -45,12 +77,13 @@ final class FormedTree {
                 inZone.add(group(group));
             }
             byZone.add(inZone);
-            units.add(zone(zone));
+            units.add(zone(zone, inZone));
         }
         if (zones == 0) {
             addViews(0, List.of(group(0)), List.of());
         }
         Directory top = Directory.of(id(2, 0), 2, units);
+        Descriptor topUnit = top(units);
         for (int zone = 0; zone < zones; zone++) {
             Directory directory = Directory.of(id(1, zone), 1, byZone.get(zone));
             List<Directory> directories = zones > 1 ? List.of(directory, top) : List.of(directory);
@@ -58,7 +91,7 @@ final class FormedTree {
                 List<Descriptor> chain =
                         new ArrayList<>(List.of(byZone.get(zone).get(i), units.get(zone)));
                 if (zones > 1) {
-                    chain.add(top());
+                    chain.add(topUnit);
                 }
                 addViews(firstGroup(zone) + i, chain, directories);
             }
@@ -76,7 +109,6 @@ final class FormedTree {
             known.add(new KnownTree(chain, directories.subList(0, levels)));
         }
         views.add(known);
-        rosters.add(population.roster(first(group), first(group + 1)));
     }
 
     private Descriptor group(int group) {
@@ -85,23 +117,86 @@ final class FormedTree {
         for (int index = first(group); index < first(group + 1) && nodes.size() < copies; index++) {
             nodes.add(contact(index));
         }
-        return new Descriptor(id(0, group), 0, 1, 1, nodes);
+        List<Zone> members = new ArrayList<>();
+        rosters.get(group).forEach(member -> members.add(member.zone()));
+        return new Descriptor(id(0, group), 0, 1, 1, nodes, commonest(members));
     }
 
-    private Descriptor zone(int zone) {
+    private Descriptor zone(int zone, List<Descriptor> below) {
         List<Contact> nodes = new ArrayList<>();
         for (int group = firstGroup(zone); group < firstGroup(zone + 1) && nodes.size() < starters(); group++) {
             nodes.add(contact(first(group)));
         }
-        return new Descriptor(id(1, zone), 1, 1, 1, nodes);
+        return new Descriptor(id(1, zone), 1, 1, 1, nodes, commonestOf(below));
     }
 
-    private Descriptor top() {
+    private Descriptor top(List<Descriptor> below) {
         List<Contact> nodes = new ArrayList<>();
         for (int zone = 0; zone < zones && nodes.size() < starters(); zone++) {
             nodes.add(contact(first(firstGroup(zone))));
         }
-        return new Descriptor(id(2, 0), 2, 1, 1, nodes);
+        return new Descriptor(id(2, 0), 2, 1, 1, nodes, commonestOf(below));
+    }
+
+    private Zone commonestOf(List<Descriptor> below) {
+        return commonest(below.stream().map(Descriptor::zone).toList());
+    }
+
+    /** Returns the zone that a leader would write into its descriptor. Before the elections there is none. */
+    private Zone commonest(List<Zone> all) {
+        if (!elected || all.isEmpty()) {
+            return Zone.NONE;
+        }
+        Map<Zone, Integer> counts = new TreeMap<>();
+        all.forEach(zone -> counts.merge(zone, 1, Integer::sum));
+        return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    private List<ElectedStart> outcomes(int count, int level) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> outcome(level, number))
+                .toList();
+    }
+
+    /** Returns the state of a group or unit in which the first member was elected and all others have reported. */
+    private ElectedStart outcome(int level, int number) {
+        int from = level == 0 ? first(number) : level == 1 ? firstGroup(number) : 0;
+        int to = level == 0 ? first(number + 1) : level == 1 ? firstGroup(number + 1) : zones;
+        long[] members = IntStream.range(from, to)
+                .mapToLong(child -> population.id(firstAgent(level - 1, child)))
+                .toArray();
+        List<ElectedStart.Child> children = IntStream.range(from + 1, to)
+                .mapToObj(child -> child(level - 1, child))
+                .toList();
+        return new ElectedStart(ElectedTerm.first(Ids.of(members), members[0]), children);
+    }
+
+    /** Returns the report of an agent (level -1), a group or a level-1 unit. */
+    private ElectedStart.Child child(int level, int number) {
+        int live = firstAgent(level, number + 1) - firstAgent(level, number);
+        return switch (level) {
+            case -1 -> new ElectedStart.Child(population.id(number), live, 0);
+            case 0 -> new ElectedStart.Child(id(0, number), live, 1);
+            default -> new ElectedStart.Child(id(1, number), live, firstGroup(number + 1) - firstGroup(number));
+        };
+    }
+
+    private int firstAgent(int level, int number) {
+        return level < 0 ? number : first(level == 0 ? number : firstGroup(number));
+    }
+
+    /** Puts an agent that has not started into its group, and into the units above the groups that it leads. */
+    void enterElected(Agent agent, int index, long nowNanos) {
+        int group = groupOf(index);
+        List<ElectedStart> levels = new ArrayList<>(List.of(outcomes.get(0).get(group)));
+        if (zones > 0 && index == first(group)) {
+            int zone = zoneOf(group);
+            levels.add(outcomes.get(1).get(zone));
+            if (zones > 1 && group == firstGroup(zone)) {
+                levels.add(outcomes.get(2).getFirst());
+            }
+        }
+        ((Hierarchy) agent.extension()).enterElected(nowNanos, levels);
     }
 
     private int starters() {
@@ -150,11 +245,16 @@ final class FormedTree {
         if (number >= settings.spread().copies()) {
             return 0;
         }
-        int zone = zones == 0 ? 0 : (int) ((long) group * zones / groups);
-        while (zones > 0 && group >= firstGroup(zone + 1)) {
+        // a group's other nodes replicate their leader's directories once it is elected
+        boolean replicates = number == 0 || elected;
+        return zones > 0 && replicates && group - firstGroup(zoneOf(group)) < starters() ? 2 : 1;
+    }
+
+    private int zoneOf(int group) {
+        int zone = (int) ((long) group * zones / groups);
+        while (group >= firstGroup(zone + 1)) {
             zone++;
         }
-        boolean representsUnit = zones > 0 && number == 0 && group - firstGroup(zone) < starters();
-        return representsUnit ? 2 : 1;
+        return zone;
     }
 }

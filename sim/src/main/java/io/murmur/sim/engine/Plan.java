@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param threads the number of worker threads; does not affect results
  * @param shardSize agents per shard; does not affect results
  * @param conditions the initial network conditions
+ * @param start the state in which the initial agents of a tree start
  */
 public record Plan(
         int agents,
@@ -27,12 +28,21 @@ public record Plan(
         long seed,
         int threads,
         int shardSize,
-        NetworkConditions conditions) {
+        NetworkConditions conditions,
+        Start start) {
     /** The default number of agents per shard. Their working set fits in one core's cache. */
     private static final int SHARD_SIZE_DEFAULT = 4_096;
 
     private static final int SHARD_SIZE_MAX = 1 << 20;
     private static final int SHARDS_MAX = 1_024;
+
+    /** The state in which the initial agents of a tree start. */
+    public enum Start {
+        /** The groups and units exist, and have yet to elect their leaders. */
+        FORMED,
+        /** The tree has long been at rest: it has its leaders, leases, reports and directories. */
+        ELECTED
+    }
 
     public Plan {
         if (agents < 0 || capacity < Math.max(1, agents)) {
@@ -41,6 +51,20 @@ public record Plan(
         if (threads < 1 || shardSize < 1 || shardSize > SHARD_SIZE_MAX) {
             throw new IllegalArgumentException(threads + " threads, " + shardSize + " agents per shard");
         }
+    }
+
+    /** Creates a plan whose tree, if any, starts without leaders. */
+    public Plan(
+            int agents,
+            int capacity,
+            Settings settings,
+            @Nullable HierarchySettings hierarchy,
+            TimingKind timing,
+            long seed,
+            int threads,
+            int shardSize,
+            NetworkConditions conditions) {
+        this(agents, capacity, settings, hierarchy, timing, seed, threads, shardSize, conditions, Start.FORMED);
     }
 
     /** Returns the default shard size for a swarm. It grows with the swarm to limit the number of shard pairs. */

@@ -101,10 +101,19 @@ public final class Swarm implements AutoCloseable {
                     Extension.Factory extension =
                             formed == null ? Extension.Factory.NONE : formed.of(index, factory.store(shard));
                     shard.install(local, factory.first(shard, index, roster, extension));
-                    shard.execute(local, nowNanos(), agent -> agent.start(nowNanos(), SeedList.of(List.of())));
+                    shard.execute(local, nowNanos(), agent -> startInitial(agent, index, formed));
                 }
             }
         });
+    }
+
+    private void startInitial(Agent agent, int index, @Nullable FormedTree formed) {
+        if (formed != null && plan.start() == Plan.Start.ELECTED) {
+            formed.enterElected(agent, index, nowNanos());
+            agent.startIdle(nowNanos());
+        } else {
+            agent.start(nowNanos(), SeedList.of(List.of()));
+        }
     }
 
     // --- commands and faults ----------------------------------------------------------------------------------------

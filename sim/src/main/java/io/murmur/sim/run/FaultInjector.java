@@ -110,7 +110,7 @@ final class FaultInjector {
     }
 
     private boolean bootstrap(long round) {
-        if (round > 0 || scenario.bootstrap() == Bootstrap.KNOWN) {
+        if (round > 0 || scenario.bootstrap() != Bootstrap.SEEDS) {
             return false;
         }
         List<Integer> seeds = first();

@@ -197,7 +197,7 @@ public final class Simulation {
 
     /** Writes a checkpoint, including the agents. Must be called between rounds. */
     void write(ObjectGraph graph, Output to, boolean over) {
-        boolean whole = scenario.bootstrap() == Bootstrap.KNOWN
+        boolean whole = scenario.bootstrap() != Bootstrap.SEEDS
                 && IntStream.range(0, swarm.capacity())
                         .allMatch(index -> UpdateTracker.live(swarm, index) == index < scenario.agents());
         graph.write(
@@ -220,7 +220,7 @@ public final class Simulation {
      */
     private static Plan plan(Scenario scenario, Scenario now, Options options) {
         return new Plan(
-                scenario.bootstrap() == Bootstrap.KNOWN ? scenario.agents() : 0,
+                scenario.bootstrap() == Bootstrap.SEEDS ? 0 : scenario.agents(),
                 scenario.places(),
                 now.settings(),
                 now.hierarchy(),
@@ -228,7 +228,8 @@ public final class Simulation {
                 options.seed(),
                 options.threads(),
                 options.shardSize(scenario.places()),
-                now.network().conditions(options.seed()));
+                now.network().conditions(options.seed()),
+                scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED);
     }
 
     private static long heap() {

@@ -1,9 +1,11 @@
 package io.murmur.sim.scenario;
 
-/** Which members an agent knows at startup. */
+/** The state in which the initial agents start. */
 public enum Bootstrap {
     /** Each agent knows all others. */
     KNOWN,
     /** All agents start at once, and know only a few seeds. */
-    SEEDS
+    SEEDS,
+    /** The agents form a tree that has long been at rest, with its leaders elected at every level. */
+    ELECTED
 }

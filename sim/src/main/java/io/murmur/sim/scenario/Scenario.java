@@ -50,6 +50,9 @@ public record Scenario(
     /** The interval between state comparisons when updates spread along a tree. */
     private static final long QUIET_NANOS = 8_000_000_000L;
 
+    /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
+    private static final int ELECTED_AGENTS_MAX = 1_280_000;
+
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
             throw new IllegalArgumentException(agents + " agents in " + places + " places");
@@ -59,6 +62,13 @@ public record Scenario(
         }
         if (topology == Topology.FLAT && faults.stream().anyMatch(Fault::needsTree)) {
             throw new IllegalArgumentException("there are no leaders or zones in a flat swarm");
+        }
+        if (bootstrap == Bootstrap.ELECTED && topology == Topology.FLAT) {
+            throw new IllegalArgumentException(
+                    "bootstrap elected needs topology hierarchical: a flat swarm has no leaders");
+        }
+        if (bootstrap == Bootstrap.ELECTED && agents > ELECTED_AGENTS_MAX) {
+            throw new IllegalArgumentException("bootstrap elected takes at most " + ELECTED_AGENTS_MAX + " agents");
         }
         if (network.regions().count() > Ways.REGIONS_MAX
                 && faults.stream()
@@ -210,6 +220,14 @@ public record Scenario(
         return copy.build();
     }
 
+    /** Returns a copy with another start. Elected leaders imply a tree, in which writes need not wait. */
+    public Scenario withBootstrap(Bootstrap kind) {
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.bootstrap = kind;
+        copy.topology = kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology;
+        return copy.build();
+    }
+
     public Scenario withTiming(TimingKind kind) {
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.timing = kind;
@@ -254,7 +272,7 @@ public record Scenario(
 
     /** Returns whether the set of running agents never changes. */
     public boolean hasFixedPopulation() {
-        return bootstrap == Bootstrap.KNOWN && faults.stream().noneMatch(Fault::changesPopulation);
+        return bootstrap != Bootstrap.SEEDS && faults.stream().noneMatch(Fault::changesPopulation);
     }
 
     /**

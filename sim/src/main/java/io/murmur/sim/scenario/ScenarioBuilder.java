@@ -9,6 +9,7 @@ final class ScenarioBuilder {
 
     int agents;
     int places;
+    Bootstrap bootstrap;
     Topology topology;
     int fanout;
     TimingKind timing;
@@ -22,6 +23,7 @@ final class ScenarioBuilder {
         this.base = base;
         agents = base.agents();
         places = base.places();
+        bootstrap = base.bootstrap();
         topology = base.topology();
         fanout = base.fanout();
         timing = base.timing();
@@ -37,7 +39,7 @@ final class ScenarioBuilder {
                 base.name(),
                 agents,
                 places,
-                base.bootstrap(),
+                bootstrap,
                 topology,
                 fanout,
                 timing,

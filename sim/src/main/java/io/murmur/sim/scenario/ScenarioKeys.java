@@ -44,7 +44,8 @@ final class ScenarioKeys {
             Key.constant(
                     "bootstrap",
                     Bootstrap.KNOWN,
-                    "`known`: every agent knows all others; `seeds`: all start at once and know a few seeds"),
+                    "`known`: every agent knows all others; `seeds`: all start at once and know a few seeds;"
+                            + " `elected`: a tree that already has its leaders"),
             Key.constant("topology", Topology.FLAT, "`flat`, or `hierarchical`: a tree of groups"),
             Key.integer("fanout", 3, 0, FANOUT_MAX, "peers contacted per round; 0 lets agents tune it"),
             Key.constant(

@@ -97,6 +97,12 @@ public final class Agent {
         settle();
     }
 
+    /** Starts as a member of a swarm that has long been idle, with gossip backed off. For simulations. */
+    public void startIdle(long nowNanos) {
+        gossip.backOff();
+        start(nowNanos, SeedList.of(List.of()));
+    }
+
     /** Handles a datagram that carries no timestamp. */
     public void receive(long nowNanos, Address from, byte[] bytes, int offset, int length) {
         receive(nowNanos, from, NO_TIMESTAMP, bytes, offset, length);

@@ -131,6 +131,11 @@ public final class Gossip {
         timer.start();
     }
 
+    /** Backs off fully. Called before {@link #start} if all peers are known to have the same state. */
+    public void backOff() {
+        timer.backOff();
+    }
+
     /** Expedites the next round and ends any back-off. The round runs as soon as the minimum spacing allows. */
     public void expedite() {
         timer.expedite(updateInterval());

@@ -29,9 +29,15 @@ final class RoundTimer {
         this.settings = settings;
     }
 
-    /** Schedules the first round at a random offset within the interval. */
+    /** Schedules the first round at a random offset within the current interval. */
     void start() {
-        schedule((long) (local.random().nextDouble() * settings.intervalNanos()));
+        schedule((long) (local.random().nextDouble() * idleNanos()));
+    }
+
+    /** Backs off fully, as after a long time without differences. */
+    void backOff() {
+        quiet = settings.quietRounds() + DOUBLINGS_MAX;
+        active = false;
     }
 
     /** Returns whether the timer that fired is the latest one, and if so consumes it. */
@@ -138,9 +144,12 @@ final class RoundTimer {
 
     /** Schedules the next round when nothing is pending. */
     void scheduleIdle() {
+        schedule(local.random().jittered(idleNanos()));
+    }
+
+    private long idleNanos() {
         int doublings = Math.clamp(quiet - settings.quietRounds(), 0, DOUBLINGS_MAX);
-        long delay = Math.min(settings.intervalNanos() << doublings, settings.quietIntervalNanosMax());
-        schedule(local.random().jittered(delay));
+        return Math.min(settings.intervalNanos() << doublings, settings.quietIntervalNanosMax());
     }
 
     private void schedule(long delayNanos) {
