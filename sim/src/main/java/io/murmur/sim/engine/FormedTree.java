@@ -80,7 +80,7 @@ final class FormedTree {
             units.add(zone(zone, inZone));
         }
         if (zones == 0) {
-            addViews(0, List.of(group(0)), List.of());
+            addViews(List.of(group(0)), List.of());
         }
         Directory top = Directory.of(id(2, 0), 2, units);
         Descriptor topUnit = top(units);
@@ -93,7 +93,7 @@ final class FormedTree {
                 if (zones > 1) {
                     chain.add(topUnit);
                 }
-                addViews(firstGroup(zone) + i, chain, directories);
+                addViews(chain, directories);
             }
         }
     }
@@ -102,7 +102,7 @@ final class FormedTree {
      * Builds the views of a group's agents. Members know their group and the units above it. Leaders and deputies also
      * know the other groups of their unit, and a unit's nodes know its sibling units.
      */
-    private void addViews(int group, List<Descriptor> chain, List<Directory> directories) {
+    private void addViews(List<Descriptor> chain, List<Directory> directories) {
         List<KnownTree> known = new ArrayList<>();
         known.add(new KnownTree(chain, List.of()));
         for (int levels = 1; levels <= directories.size(); levels++) {
