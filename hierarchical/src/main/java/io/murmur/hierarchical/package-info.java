@@ -11,6 +11,7 @@
  * <li>{@code spread}: multicast of updates along the tree.
  * <li>{@code group}: an agent's memberships; the settings and events of the tree.
  * <li>{@code join}: joining a group, and moving between groups.
+ * <li>{@code legacy}: detection of agents of older releases.
  * <li>{@code report}: reports to leaders, directory synchronisation and aggregation.
  * <li>{@code reshape}: splitting and merging groups and trees.
  * <li>{@code agent}: the entry point, which dispatches an agent's inputs.

@@ -27,6 +27,7 @@ class ArchitectureTest {
             "spread",
             "group",
             "join",
+            "legacy",
             "report",
             "reshape",
             "agent");

@@ -11,6 +11,7 @@ import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
+import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.report.SwarmCount;
 import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.spread.TreeDissemination;
@@ -110,6 +111,22 @@ public final class Hierarchy implements Extension, Decider {
         return groups.led(nowNanos);
     }
 
+    /** Returns whether the swarm has an agent that looks for tags and services under scope {@code swarm}. */
+    public boolean hasLegacyAgents() {
+        return !legacyEvidence().isEmpty();
+    }
+
+    /** Returns whether this agent's group has a member of release 0.1 or 0.2. */
+    public boolean hasLegacyMembers() {
+        return treeProtocol.legacy().hasLegacyMembers();
+    }
+
+    /** Returns the evidence for {@link #hasLegacyAgents}, at most one of each kind. */
+    public List<LegacyEvidence> legacyEvidence() {
+        LegacyEvidence old = treeProtocol.legacy().evidence();
+        return old == null ? List.of() : List.of(old);
+    }
+
     /** Returns the hard state of the agent's elections by group, as a reliable store would hold it. */
     public Map<Long, HardState> hardStates() {
         return groups.hardStates();
@@ -158,6 +175,7 @@ public final class Hierarchy implements Extension, Decider {
         if (decisions != null) {
             decisions.start();
         }
+        treeProtocol.legacy().start();
         Descriptor group = tree().unit(0);
         if (group == null) {
             startup = new Startup(local, settings, groups, moves);
@@ -184,6 +202,11 @@ public final class Hierarchy implements Extension, Decider {
             case Family.ELECTION -> onElectionMessage(body, datagram.sender());
             case Family.SPREAD -> dissemination.receive(body, datagram, reply);
             case Family.TREE -> onTreeMessage(body, datagram, reply);
+            case Family.LEGACY -> {
+                if (!treeProtocol.legacy().receive(body, datagram, reply)) {
+                    reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
+                }
+            }
             case Family.DECISION -> {
                 if (decisions != null) {
                     decisions.receive(body, datagram.sender(), reply);
@@ -213,7 +236,8 @@ public final class Hierarchy implements Extension, Decider {
             onJoinRequest(seek.self(), datagram.group(), reply);
         } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
             onReferral(referral, datagram.sender(), reply);
-        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
+        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))
+                && !treeProtocol.legacy().intercepts(message, datagram)) {
             treeProtocol.receive(message, datagram.sender(), reply);
         }
     }
@@ -297,6 +321,7 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public void onEntryApplied(Entry entry) {
+        treeProtocol.legacy().onEntryApplied(entry);
         if (decisions != null) {
             decisions.onEntry(entry);
         }
@@ -322,6 +347,7 @@ public final class Hierarchy implements Extension, Decider {
             startup = null;
         }
         treeProtocol.tick();
+        treeProtocol.legacy().tick();
         local.limiter().reserveForUrgent(settings.spread().urgentMax(groups.areLed()));
         scheduleTick(local.random().jittered(settings.formation().reportNanos()));
     }

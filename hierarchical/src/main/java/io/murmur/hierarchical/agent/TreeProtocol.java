@@ -6,6 +6,7 @@ import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.join.GroupMoves;
+import io.murmur.hierarchical.legacy.LegacyDetector;
 import io.murmur.hierarchical.report.DirectorySync;
 import io.murmur.hierarchical.report.Reports;
 import io.murmur.hierarchical.report.Summaries;
@@ -256,6 +257,10 @@ final class TreeProtocol {
 
     void assumeWhole() {
         reports.assumeWhole();
+    }
+
+    LegacyDetector legacy() {
+        return reports.legacy();
     }
 
     Summaries summaries() {

@@ -4,6 +4,7 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.legacy.LegacyDetector;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Summary;
@@ -12,6 +13,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.DatagramWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class Reports {
     private final LocalGroups groups;
     private final DirectorySync sync;
     private final Summaries summaries;
+    private final LegacyDetector legacy;
     /** The highest level with a reachable leader, or -1. */
     private int reach = -1;
     /** Whether the top leader considers every agent reachable. */
@@ -45,6 +48,12 @@ public final class Reports {
         this.groups = groups;
         this.sync = sync;
         this.summaries = summaries;
+        this.legacy = new LegacyDetector(local, settings, groups);
+    }
+
+    /** Returns the detector that uses the reports to find agents of older releases. */
+    public LegacyDetector legacy() {
+        return legacy;
     }
 
     /** Returns the highest level with a reachable leader, or -1. */
@@ -102,7 +111,10 @@ public final class Reports {
                 summary,
                 sync.chain(membership.level(), reach, whole),
                 sync.digest(membership.level(), local.id()));
-        local.send(leader.address(), TreeCodec.wrap(report));
+        DatagramWriter datagram = local.open(leader.address());
+        legacy.annotate(membership, leader.id(), datagram);
+        datagram.write(TreeCodec.wrap(report));
+        local.send(leader.address(), datagram);
     }
 
     /** Returns the predecessor of the group that this agent leads below a level, or 0. */

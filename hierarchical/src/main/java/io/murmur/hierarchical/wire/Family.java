@@ -15,6 +15,9 @@ public final class Family {
     /** Voting: ballots, and agreement on blocks of results. */
     public static final int DECISION = 4;
 
+    /** Detection of agents of older releases. */
+    public static final int LEGACY = 8;
+
     private Family() {}
 
     /** Returns whether a datagram contains a message of any of these families. */
