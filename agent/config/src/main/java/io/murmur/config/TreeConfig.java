@@ -28,6 +28,7 @@ public record TreeConfig(
         ConfigDuration candidacy,
         int handOverMargin,
         ConfigDuration handOverAfter,
+        Size bandwidth,
         int payloadsMax,
         int datagramsMax,
         int copies,
@@ -46,8 +47,12 @@ public record TreeConfig(
         Check.that(
                 priority >= 0 && priority <= ElectionMessage.PRIORITY_MAX,
                 "priority must be 0 to " + ElectionMessage.PRIORITY_MAX);
-        Check.that(copies >= 1 && copies <= 16 && payloadsMax >= 1, "copies must be 1 to 16, payloadsMax at least 1");
-        Check.that(datagramsMax >= payloadsMax, "datagramsMax must be at least payloadsMax");
+        Check.that(copies >= 1 && copies <= 16, "copies must be 1 to 16");
+        Check.that(
+                bandwidth.bytes() >= SpreadSettings.BANDWIDTH_MIN,
+                "bandwidth must be at least " + new Size(SpreadSettings.BANDWIDTH_MIN));
+        Check.that(payloadsMax >= 0, "payloadsMax must not be negative");
+        Check.that(datagramsMax == 0 || datagramsMax >= payloadsMax, "datagramsMax must be at least payloadsMax, or 0");
         Check.that(resend.nanos() >= 1_000_000, "resend must be at least 1ms");
         election(heartbeat, lease, clockDrift, candidacy, handOverMargin, handOverAfter);
     }
@@ -68,6 +73,7 @@ public record TreeConfig(
                 new ConfigDuration(s.election().candidacyNanos()),
                 s.election().handOverMargin(),
                 new ConfigDuration(s.election().handOverAfterNanos()),
+                new Size(s.spread().bandwidth()),
                 s.spread().payloadsMax(),
                 s.spread().datagramsMax(),
                 s.spread().copies(),
@@ -107,7 +113,8 @@ public record TreeConfig(
                 lan.announcementNanos(),
                 lan.waitingMax(),
                 lan.announcedMax(),
-                lan.directMax());
+                lan.directMax(),
+                bandwidth.bytes());
     }
 
     private static ElectionSettings election(

@@ -51,6 +51,16 @@ class ConfigReaderTest {
     }
 
     @Test
+    void aTreeIsLimitedByItsBandwidth() throws ConfigException {
+        SendBudget tree = read("swarm:\n  topology: hierarchical\ntree:\n  bandwidth: 5MiB\n")
+                .settings()
+                .allowance();
+        assertEquals(1 << 20, tree.bytesMax());
+        ConfigException low = assertThrows(ConfigException.class, () -> read("tree:\n  bandwidth: 8KiB\n"));
+        assertTrue(String.valueOf(low.getMessage()).contains("bandwidth must be at least 256KiB"), low.getMessage());
+    }
+
+    @Test
     void anEmptyFileAndAnEmptySectionMeanTheDefaults() throws ConfigException {
         assertEquals(Config.DEFAULT, read(""));
         assertEquals(Config.DEFAULT, read("gossip:\nagent:\n  name:\n"));

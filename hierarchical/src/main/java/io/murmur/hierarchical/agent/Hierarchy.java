@@ -348,7 +348,7 @@ public final class Hierarchy implements Extension, Decider {
         }
         treeProtocol.tick();
         treeProtocol.legacy().tick();
-        local.limiter().reserveForUrgent(settings.spread().urgentMax(groups.areLed()));
+        local.limiter().reserveForElection(!groups.areLed());
         scheduleTick(local.random().jittered(settings.formation().reportNanos()));
     }
 

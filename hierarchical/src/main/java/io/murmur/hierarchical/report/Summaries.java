@@ -7,6 +7,7 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.SendLimiter;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Scope;
 import java.util.ArrayList;
@@ -52,9 +53,7 @@ public final class Summaries {
     /** Returns the summary of this agent alone. */
     Summary own() {
         long root = local.root(Scope.SWARM).prefix();
-        long max = settings.spread().datagramsMax();
-        int load = (int) Math.min(
-                Summary.LOAD_MAX, (long) Summary.LOAD_MAX * local.limiter().sentBefore() / max);
+        int load = Summary.LOAD_MAX * local.limiter().load() / SendLimiter.LOAD_MAX;
         return new Summary(1, 0, 0, root, 1, load, local.nowMillis(), groups.hasMissing());
     }
 

@@ -12,14 +12,14 @@ final class Budget {
     private static final int RESPONSES_DIVISOR = 2;
     /** Redundant traffic stops once 1/n of the limit is used. */
     private static final int REDUNDANT_DIVISOR = 2;
+    /** An agent that has sent this many datagrams in an interval is relaying, however high its limit is. */
+    private static final int BUSY_DATAGRAMS = 14;
 
     private final SendLimiter limiter;
-    private final SpreadSettings settings;
     private int waiting;
 
-    Budget(AgentContext local, SpreadSettings settings) {
+    Budget(AgentContext local) {
         this.limiter = local.limiter();
-        this.settings = settings;
     }
 
     /**
@@ -28,7 +28,7 @@ final class Budget {
      */
     void waiting(int datagrams, int relayed) {
         waiting = datagrams;
-        limiter.reserveForEntries(Math.min(relayed, settings.payloadsMax()));
+        limiter.reserveForEntries(relayed);
     }
 
     /**
@@ -37,8 +37,8 @@ final class Budget {
      * @param relayed whether they are relayed, and so may use the share reserved for responses
      */
     int payloads(boolean relayed) {
-        int available = relayed ? limiter.regularMax() - limiter.sent() : unreserved();
-        return Math.min(settings.payloadsMax() - limiter.sentWithEntries(), available);
+        int available = relayed ? limiter.available() : unreserved();
+        return Math.min(limiter.payloadsAvailable(), available);
     }
 
     /**
@@ -46,7 +46,8 @@ final class Budget {
      * offers to the others.
      */
     boolean mayOffer() {
-        return redundant() > Math.clamp(waiting, 0, Math.max(0, settings.payloadsMax() - limiter.sentWithEntries()));
+        int spare = Math.min(redundant(), BUSY_DATAGRAMS - limiter.datagrams());
+        return spare > Math.min(waiting, limiter.payloadsAvailable());
     }
 
     /** Returns whether another unsolicited datagram without entries may be sent. */
@@ -59,18 +60,18 @@ final class Budget {
     }
 
     private int unreserved() {
-        int reserved = Math.max(0, limiter.regularMax() - settings.payloadsMax()) / RESPONSES_DIVISOR;
-        return limiter.regularMax() - reserved - limiter.sent();
+        int reserved = Math.max(0, limiter.regularMax() - limiter.budget().payloadCapacity()) / RESPONSES_DIVISOR;
+        return limiter.available() - reserved;
     }
 
     /** Returns whether a requested entry, or the first fragment of a large one, may be sent. */
     boolean mayServeEntry() {
-        return Math.min(settings.payloadsMax() - limiter.sentWithEntries(), unreserved()) > 1;
+        return Math.min(limiter.payloadsAvailable(), unreserved()) > 1;
     }
 
     /** Returns whether another response without entries may be sent. */
     boolean mayRespond() {
-        return limiter.sent() < limiter.regularMax();
+        return limiter.available() > 0;
     }
 
     /**

@@ -290,7 +290,7 @@ final class Multicast {
      * Returns the fan-out of a job. Below the top, a relay leaves capacity for a higher-level job in the same interval.
      */
     private int fanout(int level) {
-        int max = settings.payloadsMax();
+        int max = settings.fanout();
         return level < tree.get().top() ? max - max / SPARE_DIVISOR : max;
     }
 
@@ -314,7 +314,7 @@ final class Multicast {
     private void members(Entry entry, int hops, Job job) {
         Roster roster = local.roster();
         Descriptor group = tree.get().top() > 0 ? tree.get().unit(0) : null;
-        int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.payloadsMax();
+        int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.fanout();
         for (int child = 0; child < children; child++) {
             int position = job.position(child);
             if (position >= roster.slots()) {

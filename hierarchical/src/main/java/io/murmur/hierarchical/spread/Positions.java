@@ -36,9 +36,7 @@ final class Positions {
         if (directory.level() == 1) {
             return settings.copies() * groups;
         }
-        // as many as the starters can reach in one hop
-        int reach = settings.starters() * settings.payloadsMax();
-        return Math.clamp(reach, COPIES_MIN * groups, COPIES_MAX * groups);
+        return Math.clamp(settings.reach(), COPIES_MIN * groups, COPIES_MAX * groups);
     }
 
     int count() {

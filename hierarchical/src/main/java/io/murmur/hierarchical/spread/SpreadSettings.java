@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The multicast settings.
  *
- * @param payloadsMax the limit on datagrams with entries per interval; at least 1
- * @param datagramsMax the limit on all datagrams per interval; at least {@code payloadsMax}
+ * @param payloadsMax a further limit on datagrams with entries per interval, or 0 for none
+ * @param datagramsMax a further limit on all datagrams per interval, at least {@code payloadsMax}; or 0 for none
  * @param copies how many nodes of a group receive an update from outside, the leader first; 1..16
  * @param starters the maximum number of parent-unit nodes to which a writer sends an update; 1..16
  * @param resendNanos the initial retransmission timeout, which doubles on each retry; at least 1 ms. It should be at
@@ -19,6 +19,7 @@ import java.util.List;
  * @param announcedMax the number of concurrent announcements at which writes are rejected; at least 1
  * @param directMax in a single group with at most this many peers, a writer pushes to all of them directly and gossip
  *     does the rest
+ * @param bandwidth the send limit in bytes per second; at least {@link #BANDWIDTH_MIN}
  */
 public record SpreadSettings(
         int payloadsMax,
@@ -31,12 +32,24 @@ public record SpreadSettings(
         long announcementNanos,
         int waitingMax,
         int announcedMax,
-        int directMax) {
+        int directMax,
+        long bandwidth) {
+    /** The lowest send limit, in bytes per second. */
+    public static final int BANDWIDTH_MIN = 256 * 1_024;
+
+    private static final long BANDWIDTH = 8L << 20;
+    private static final int FANOUT = 20;
     private static final long MILLI = 1_000_000L;
 
     public SpreadSettings {
-        if (payloadsMax < 1 || resendNanos < MILLI || announcementNanos < MILLI) {
-            throw new IllegalArgumentException("payloadsMax must be positive, and multicast intervals at least 1ms");
+        if (resendNanos < MILLI || announcementNanos < MILLI) {
+            throw new IllegalArgumentException("multicast intervals must be at least 1ms");
+        }
+        if (bandwidth < BANDWIDTH_MIN) {
+            throw new IllegalArgumentException("bandwidth must be at least " + BANDWIDTH_MIN + ": " + bandwidth);
+        }
+        if (payloadsMax < 0 || datagramsMax < 0) {
+            throw new IllegalArgumentException("payloadsMax and datagramsMax must not be negative");
         }
         if (attemptsMax < 1 || attemptsMax > 16) {
             throw new IllegalArgumentException("attemptsMax must be 1 to 16: " + attemptsMax);
@@ -44,7 +57,7 @@ public record SpreadSettings(
         if (waitingMax < 1 || announcedMax < 1) {
             throw new IllegalArgumentException("waitingMax and announcedMax must be positive");
         }
-        if (datagramsMax < payloadsMax) {
+        if (datagramsMax > 0 && datagramsMax < payloadsMax) {
             throw new IllegalArgumentException("payloadsMax " + payloadsMax + " exceeds datagramsMax " + datagramsMax);
         }
         if (copies < 1 || copies > 16 || starters < 1 || starters > 16) {
@@ -53,23 +66,26 @@ public record SpreadSettings(
         announcements = List.copyOf(announcements);
     }
 
-    /**
-     * Returns how many datagrams per interval are reserved for elections. While a group is leaderless this is half of
-     * the limit, because a candidate sends a burst through relays that may be busy.
-     *
-     * @param led whether all of the agent's groups have a leader
-     */
-    public int urgentMax(boolean led) {
-        return led ? (datagramsMax - payloadsMax) / 3 : datagramsMax / 2;
-    }
-
     /** Returns the send limit per interval. */
     public SendBudget allowance(long intervalNanos) {
-        return new SendBudget(datagramsMax, payloadsMax, urgentMax(true), intervalNanos);
+        return SendBudget.ofBandwidth(bandwidth, datagramsMax, payloadsMax, intervalNanos);
+    }
+
+    /** Returns to how many agents a job is divided. Only a limit that an interval could not fit them in lowers it. */
+    public int fanout() {
+        return payloadsMax == 0 ? FANOUT : Math.min(FANOUT, payloadsMax);
+    }
+
+    /**
+     * Returns how many positions the starters of a multicast cover in one hop. It determines the positions of a unit,
+     * so agents of all releases must derive the same number from the same configuration.
+     */
+    long reach() {
+        return (long) starters * (payloadsMax == 0 ? FANOUT : payloadsMax);
     }
 
     /** Returns these settings with other send limits. */
-    public SpreadSettings withBounds(int payloads, int datagrams) {
+    public SpreadSettings withBounds(long bytesPerSecond, int payloads, int datagrams) {
         return new SpreadSettings(
                 payloads,
                 datagrams,
@@ -81,11 +97,12 @@ public record SpreadSettings(
                 announcementNanos,
                 waitingMax,
                 announcedMax,
-                directMax);
+                directMax,
+                bytesPerSecond);
     }
 
     /** Returns the defaults for a local network. */
     public static SpreadSettings lan() {
-        return new SpreadSettings(20, 32, 7, 16, 200 * MILLI, 4, List.of(4, 2), 20 * MILLI, 80, 1_024, 12);
+        return new SpreadSettings(0, 0, 7, 16, 200 * MILLI, 4, List.of(4, 2), 20 * MILLI, 80, 1_024, 12, BANDWIDTH);
     }
 }

@@ -48,7 +48,7 @@ public final class TreeDissemination implements Dissemination {
         this.settings = settings;
         this.intervalNanos = intervalNanos;
         this.tree = tree;
-        this.budget = new Budget(local, settings);
+        this.budget = new Budget(local);
     }
 
     /** Handles a multicast message. */

@@ -36,7 +36,7 @@ final class MulticastFixture {
     static final long BEGINNING_NANOS = Swarm.START_NANOS;
 
     final RecordingHost host = new RecordingHost();
-    final SpreadSettings settings = SpreadSettings.lan();
+    final SpreadSettings settings = SpreadSettings.lan().withBounds(1 << 20, 20, 32);
     final AgentContext local;
     final Budget budget;
     private final Toolkit tools = Tools.plain(entry -> true);
@@ -56,7 +56,7 @@ final class MulticastFixture {
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 10_000));
         local.now(nowNanos);
-        budget = new Budget(local, settings);
+        budget = new Budget(local);
     }
 
     static Contact contact(int index) {

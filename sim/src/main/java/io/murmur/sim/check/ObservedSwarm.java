@@ -45,6 +45,9 @@ public interface ObservedSwarm {
     /** Returns how many datagrams with entries an agent has sent so far. */
     int payloads(int agent);
 
+    /** Returns how many bytes an agent has sent so far, modulo 2^32. */
+    int bytesSent(int agent);
+
     /** Returns the groups and units for which an agent may currently act as leader. */
     List<Long> led(int agent);
 

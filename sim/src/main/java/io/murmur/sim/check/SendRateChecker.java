@@ -1,30 +1,26 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.host.SendBudget;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Invariant 6, in a tree: no agent exceeds its per-round limit on datagrams, or on datagrams with entries. Datagrams of
- * every kind count. The check is cheap enough for any swarm size.
+ * Invariant 6, in a tree: no agent exceeds its per-round limit on bytes, on datagrams, or on datagrams with entries.
+ * Datagrams of every kind count. The check is cheap enough for any swarm size.
  */
 public final class SendRateChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("nobody sends too much");
-    private final int payloadsMax;
-    private final int datagramsMax;
+    private final SendBudget budget;
+    private int[] bytes = new int[0];
     private int[] payloads = new int[0];
     private int[] datagrams = new int[0];
     private int payloadsPeak;
     private int datagramsPeak;
+    private int bytesPeak;
 
-    /**
-     * Creates a checker with per-agent, per-round limits.
-     *
-     * @param payloadsMax the limit on datagrams with entries
-     * @param datagramsMax the limit on datagrams of any kind
-     */
-    public SendRateChecker(int payloadsMax, int datagramsMax) {
-        this.payloadsMax = payloadsMax;
-        this.datagramsMax = datagramsMax;
+    /** Creates a checker for the agents' budget, whose interval is a round. */
+    public SendRateChecker(SendBudget budget) {
+        this.budget = budget;
     }
 
     @Override
@@ -34,6 +30,7 @@ public final class SendRateChecker implements Checker {
 
     /** Takes the current counts as the baseline, so that earlier rounds are not checked. */
     public void resetBaseline(ObservedSwarm view) {
+        bytes = IntStream.range(0, view.capacity()).map(view::bytesSent).toArray();
         payloads = IntStream.range(0, view.capacity()).map(view::payloads).toArray();
         datagrams = IntStream.range(0, view.capacity()).map(view::sent).toArray();
     }
@@ -41,6 +38,7 @@ public final class SendRateChecker implements Checker {
     @Override
     public void check(ObservedSwarm view) {
         if (datagrams.length != view.capacity()) {
+            bytes = new int[view.capacity()];
             payloads = new int[view.capacity()];
             datagrams = new int[view.capacity()];
         }
@@ -51,24 +49,29 @@ public final class SendRateChecker implements Checker {
                 datagrams[agent] = total;
                 int carrying = view.payloads(agent) - payloads[agent];
                 payloads[agent] += carrying;
-                checkAgent(view, agent, sent, carrying);
+                int length = view.bytesSent(agent) - bytes[agent];
+                bytes[agent] += length;
+                checkAgent(view, agent, sent, carrying, length + sent * SendBudget.OVERHEAD_BYTES);
             }
         }
     }
 
-    private void checkAgent(ObservedSwarm view, int agent, int sent, int carrying) {
+    private void checkAgent(ObservedSwarm view, int agent, int sent, int carrying, int cost) {
         datagramsPeak = Math.max(datagramsPeak, sent);
         payloadsPeak = Math.max(payloadsPeak, carrying);
-        if (sent > datagramsMax || carrying > payloadsMax) {
+        bytesPeak = Math.max(bytesPeak, cost);
+        if (sent > budget.datagramsMax() || carrying > budget.payloadsMax() || cost > budget.bytesMax()) {
             findings.add(
                     view.round(),
-                    "agent " + agent + " sent " + sent + " datagrams, " + carrying
-                            + " of them with entries; the bounds are " + datagramsMax + " and " + payloadsMax);
+                    "agent " + agent + " sent " + cost + " bytes in " + sent + " datagrams, " + carrying
+                            + " of them with entries; the bounds are " + budget.bytesMax() + ", "
+                            + budget.datagramsMax() + " and " + budget.payloadsMax());
         }
     }
 
-    public int payloadsMax() {
-        return payloadsMax;
+    /** Returns the peak number of bytes that one agent sent in a round, including packet headers. */
+    public int bytesPeak() {
+        return bytesPeak;
     }
 
     /** Returns the peak number of datagrams with entries that one agent sent in a round. */

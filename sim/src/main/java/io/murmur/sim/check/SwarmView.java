@@ -74,6 +74,11 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     }
 
     @Override
+    public int bytesSent(int agent) {
+        return swarm.bytesSent(agent);
+    }
+
+    @Override
     public List<Long> led(int agent) {
         Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
         return seen != null && seen.extension() instanceof Hierarchy hierarchy

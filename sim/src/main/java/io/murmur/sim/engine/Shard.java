@@ -39,6 +39,7 @@ final class Shard implements Host {
     private final boolean[] running;
     private final int[] sent;
     private final int[] payloads;
+    private final int[] bytesSent;
     private final @Nullable DatagramQueue[][] queues;
     private final DatagramWriter writer = new DatagramWriter();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
@@ -91,6 +92,7 @@ final class Shard implements Host {
         running = new boolean[count];
         sent = new int[count];
         payloads = new int[count];
+        bytesSent = new int[count];
         queues = new DatagramQueue[slots][layout.shards()];
     }
 
@@ -107,6 +109,7 @@ final class Shard implements Host {
                 running,
                 sent,
                 payloads,
+                bytesSent,
                 counters,
                 timers,
                 pausedAgents,
@@ -124,6 +127,7 @@ final class Shard implements Host {
         System.arraycopy(image.running(), 0, running, 0, running.length);
         System.arraycopy(image.sent(), 0, sent, 0, sent.length);
         System.arraycopy(image.payloads(), 0, payloads, 0, payloads.length);
+        System.arraycopy(image.bytesSent(), 0, bytesSent, 0, bytesSent.length);
         counters = image.counters();
         timers = image.timers();
         pausedAgents = image.paused();
@@ -215,6 +219,11 @@ final class Shard implements Host {
     /** Returns how many datagrams with entries an agent has sent so far. */
     int payloads(int local) {
         return payloads[local];
+    }
+
+    /** Returns how many bytes an agent has sent so far, modulo 2^32. */
+    int bytesSent(int local) {
+        return bytesSent[local];
     }
 
     /** Runs a command on an agent, unless it is stopped or paused. */
@@ -405,6 +414,7 @@ final class Shard implements Host {
             timing.send(this, receiver, datagram);
         }
         sent[current]++;
+        bytesSent[current] += honest.length();
         payloads[current] += datagram.carriesEntries() ? 1 : 0;
         counters.entryDatagrams += datagram.namesEntries() ? 1 : 0;
     }

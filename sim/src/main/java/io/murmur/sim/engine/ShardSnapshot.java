@@ -15,6 +15,7 @@ record ShardSnapshot(
         boolean[] running,
         int[] sent,
         int[] payloads,
+        int[] bytesSent,
         ShardCounters counters,
         TimingWheel timers,
         @Nullable PausedAgents paused,

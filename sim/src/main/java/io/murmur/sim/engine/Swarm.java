@@ -371,6 +371,11 @@ public final class Swarm implements AutoCloseable {
         return shardOf(index).payloads(localIndex(index));
     }
 
+    /** Returns how many bytes an agent has sent so far, modulo 2^32. */
+    public int bytesSent(int index) {
+        return shardOf(index).bytesSent(localIndex(index));
+    }
+
     /** Returns whether an entry carries a valid seal of its owner. */
     public boolean genuine(Entry entry) {
         return seals.genuine(entry);

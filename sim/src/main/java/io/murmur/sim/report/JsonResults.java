@@ -160,6 +160,7 @@ public final class JsonResults {
             node.put("payloadsPerAgentUntilQuiet", costs.payloadsPerAgentUntilQuiet());
             node.put("datagramsPerAgentAndRoundMost", costs.datagramsMost());
             node.put("payloadsPerAgentAndRoundMost", costs.payloadsMost());
+            node.put("bytesPerAgentAndRoundMost", costs.bytesMost());
             node.put("datagramsThrottled", costs.throttled());
         }
         Growth growth = result.growth();

@@ -122,6 +122,7 @@ public final class ResultTable {
         }
         row("peak datagrams per round", Integer.toString(costs.datagramsMost()), "sent by one agent");
         row("peak datagrams with entries", Integer.toString(costs.payloadsMost()), "");
+        row("peak bytes per round", Integer.toString(costs.bytesMost()), "sent by one agent");
         row("datagrams throttled", Long.toString(costs.throttled()), "by agents at their send limit");
     }
 
@@ -216,9 +217,8 @@ public final class ResultTable {
             return "";
         }
         if (result.costs() != null) {
-            int payloads = result.costs().payloadsMax();
-            int least = Theory.pushRoundsMin(result.agents(), payloads);
-            return "at least " + least + " with " + payloads + " entries sent per round";
+            int fanout = result.costs().fanout();
+            return "at least " + Theory.pushRoundsMin(result.agents(), fanout) + " with a fan-out of " + fanout;
         }
         int fanout = result.fanout() == 0 ? TUNED_FANOUT : result.fanout();
         return String.format(Locale.ROOT, "theory: %.1f without loss", Theory.rounds(result.agents(), fanout));

@@ -10,7 +10,8 @@ package io.murmur.sim.run;
  * @param datagramsMost the peak number of datagrams that one agent sent in a round
  * @param payloadsMost the same for datagrams with entries
  * @param throttled datagrams withheld because an agent had reached its limit
- * @param payloadsMax the per-round limit on datagrams with entries
+ * @param fanout the multicast's fan-out
+ * @param bytesMost the peak number of bytes that one agent sent in a round, including packet headers
  */
 public record Costs(
         long roundsUntilQuiet,
@@ -19,4 +20,5 @@ public record Costs(
         int datagramsMost,
         int payloadsMost,
         long throttled,
-        int payloadsMax) {}
+        int fanout,
+        int bytesMost) {}

@@ -2,7 +2,6 @@ package io.murmur.sim.run;
 
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.check.Bounds;
 import io.murmur.sim.check.Checkers;
@@ -22,6 +21,7 @@ import io.murmur.sim.snapshot.ObjectGraph;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ public final class Simulation {
         checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries);
         Settings settings = swarm.plan().settings();
         boolean faults = !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
-        sendRate = sendRate(scenario.hierarchy());
+        sendRate = scenario.hierarchy() == null ? null : new SendRateChecker(settings.allowance());
         checkers = new Checkers(
                 Bounds.of(
                                 settings,
@@ -89,13 +89,6 @@ public final class Simulation {
                         .withSlowness(
                                 (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
                 sendRate == null ? List.of() : List.of(sendRate));
-    }
-
-    private static @Nullable SendRateChecker sendRate(@Nullable HierarchySettings hierarchy) {
-        return hierarchy == null
-                ? null
-                : new SendRateChecker(
-                        hierarchy.spread().payloadsMax(), hierarchy.spread().datagramsMax());
     }
 
     /** Runs a scenario to completion and returns its result. */
@@ -385,7 +378,8 @@ public final class Simulation {
                 counted.datagramsPeak(),
                 counted.payloadsPeak(),
                 swarm.counters().events(EventKind.THROTTLED),
-                counted.payloadsMax());
+                Objects.requireNonNull(scenario.hierarchy()).spread().fanout(),
+                counted.bytesPeak());
     }
 
     private List<Violation> violations(List<Violation> missed) {

@@ -73,12 +73,13 @@ final class ScenarioKeys {
             Key.integer(
                     "payloadsMax",
                     0,
-                    "in a tree, the send limit per round for datagrams with entries; 0 for the agent's default"),
+                    "in a tree, a further send limit per round for datagrams with entries; 0 for none"),
+            Key.integer("datagramsMax", 0, "in a tree, a further send limit per round for all datagrams; 0 for none"),
+            Key.integer("groupMax", 0, 0, Ids.MAX, "the maximum size of a group; 0 for the agent's default"),
             Key.integer(
-                    "datagramsMax",
+                    "bandwidth",
                     0,
-                    "in a tree, the send limit per round for all datagrams; 0 for the agent's default"),
-            Key.integer("groupMax", 0, 0, Ids.MAX, "the maximum size of a group; 0 for the agent's default"));
+                    "in a tree, the send limit in bytes per second, at least 262144; 0 for the agent's default"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");

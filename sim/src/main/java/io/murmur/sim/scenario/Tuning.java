@@ -14,12 +14,19 @@ import io.murmur.protocol.gossip.GossipSettings;
  * @param payloadsMax in a tree, the maximum number of datagrams with entries that an agent sends per interval
  * @param datagramsMax in a tree, the maximum number of datagrams of any kind that an agent sends per interval
  * @param groupMax the maximum size of a group; the minimum is a quarter of it
+ * @param bandwidth in a tree, the maximum number of bytes that an agent sends per second
  */
-public record Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
+public record Tuning(
+        long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax, int bandwidth) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
 
     private static final long MILLI = 1_000_000L;
+
+    /** Creates overrides that keep the default bandwidth. */
+    public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
+        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0);
+    }
 
     /** Returns the settings of all agents. */
     public Settings settings(int fanout) {
@@ -33,9 +40,7 @@ public record Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int dat
         HierarchySettings lan = HierarchySettings.lan();
         SpreadSettings spread = lan.spread();
         FormationSettings formation = lan.formation();
-        return lan.with(spread.withBounds(
-                        payloadsMax == 0 ? spread.payloadsMax() : payloadsMax,
-                        datagramsMax == 0 ? spread.datagramsMax() : datagramsMax))
+        return lan.with(spread.withBounds(bandwidth == 0 ? spread.bandwidth() : bandwidth, payloadsMax, datagramsMax))
                 .with(groupMax == 0 ? formation : formation.withGroups(groupMax, groupMax / 4));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Limits;
@@ -23,7 +24,8 @@ class CheckersTest {
 
     @Test
     void allCheckersAcceptAQuietSwarm() {
-        Checkers checkers = new Checkers(FakeSwarm.bounds(), List.of(new SendRateChecker(20, 32)));
+        Checkers checkers =
+                new Checkers(FakeSwarm.bounds(), List.of(new SendRateChecker(new SendBudget(32, 20, 0, 1))));
         swarm.calm = 10_000;
         for (int i = 0; i < 3; i++) {
             swarm.round++;
@@ -267,7 +269,7 @@ class CheckersTest {
 
     @Test
     void anAgentInATreeMustNotExceedItsPerRoundLimits() {
-        SendRateChecker checker = new SendRateChecker(20, 32);
+        SendRateChecker checker = new SendRateChecker(new SendBudget(32, 20, 0, 1, 50_000));
         for (int round = 0; round < 3; round++) {
             swarm.sent[1] += 32;
             swarm.payloads[1] += 20;
@@ -278,6 +280,9 @@ class CheckersTest {
         swarm.sent[2] += 21;
         swarm.payloads[2] += 21;
         assertEquals(2, check(checker).size(), "datagrams with entries");
+        swarm.sent[2] += 25;
+        swarm.bytesSent[2] += 49_000;
+        assertEquals(3, check(checker).size(), "bytes, with the packet headers");
         assertEquals(33, checker.datagramsPeak());
         assertEquals(21, checker.payloadsPeak());
     }

@@ -26,6 +26,7 @@ final class FakeSwarm implements ObservedSwarm {
     final boolean[] running = {true, true, true};
     final int[] sent = new int[AGENTS];
     final int[] payloads = new int[AGENTS];
+    final int[] bytesSent = new int[AGENTS];
     final List<List<Long>> led = new ArrayList<>(List.of(List.of(), List.of(), List.of()));
     final State[] states = new State[AGENTS];
     final Roster[] rosters = new Roster[AGENTS];
@@ -120,6 +121,11 @@ final class FakeSwarm implements ObservedSwarm {
     @Override
     public int payloads(int agent) {
         return payloads[agent];
+    }
+
+    @Override
+    public int bytesSent(int agent) {
+        return bytesSent[agent];
     }
 
     @Override

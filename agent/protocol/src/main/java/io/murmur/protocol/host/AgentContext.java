@@ -334,7 +334,7 @@ public final class AgentContext {
 
     /** Sends the open datagram. Returns false if this interval's budget is exhausted. */
     public boolean send(Address to, DatagramWriter datagram) {
-        return limiter.acquire(datagram.carriesEntries()) && sendUnlessSilent(to, datagram);
+        return limiter.acquire(datagram.length(), datagram.carriesEntries()) && sendUnlessSilent(to, datagram);
     }
 
     /** Sends one message to a group member, in its own datagram. */
@@ -352,12 +352,12 @@ public final class AgentContext {
 
     /** Sends an open datagram that requests entries. It may use the budget reserved for queued entries. */
     public boolean sendRequest(Address to, DatagramWriter datagram) {
-        return limiter.acquire(true) && sendUnlessSilent(to, datagram);
+        return limiter.acquire(datagram.length(), true) && sendUnlessSilent(to, datagram);
     }
 
     /** Sends the open datagram with priority. It may use the budget reserved for urgent messages. */
     public boolean sendUrgent(Address to, DatagramWriter datagram) {
-        return limiter.acquireUrgent() && sendUnlessSilent(to, datagram);
+        return limiter.acquireUrgent(datagram.length()) && sendUnlessSilent(to, datagram);
     }
 
     /** Sends one message with priority, in its own datagram. */
@@ -368,7 +368,7 @@ public final class AgentContext {
 
     /** Sends the open datagram to an agent with the same identity. This is all that a silent agent sends. */
     public boolean sendToDuplicate(Address to, DatagramWriter datagram) {
-        return limiter.acquire(false) && transmit(to, datagram);
+        return limiter.acquire(datagram.length(), false) && transmit(to, datagram);
     }
 
     private boolean sendUnlessSilent(Address to, DatagramWriter datagram) {
@@ -378,7 +378,7 @@ public final class AgentContext {
     /** Passes the datagram to the host. The root is expensive, so it is computed only if a message needs it. */
     private boolean transmit(Address to, DatagramWriter datagram) {
         if (datagram.carriesEntries()) {
-            limiter.countEntries();
+            limiter.countEntries(datagram.length());
         }
         if (datagram.needsRoot()) {
             datagram.state(state.watermark(), root(datagram.reach()));

@@ -4,18 +4,26 @@ package io.murmur.protocol.host;
  * Enforces an agent's {@link SendBudget}. Part of each interval's budget is reserved for urgent messages. While entries
  * are queued, other datagrams also leave budget for those entries and for responses.
  *
+ * <p>A datagram is charged its actual size, but capacity is reported in datagrams of the maximum size. A caller can
+ * therefore rely on it, whatever it then sends.
+ *
  * <p>Intervals are aligned to multiples of their length, so agents on the same clock share them.
  */
 public final class SendLimiter {
+    /** The {@link #load} of an agent that used its entire budget. */
+    public static final int LOAD_MAX = 1_000;
+
     private final AgentContext local;
     private final SendBudget budget;
     private long startNanos;
     private int sent;
-    private int sentUrgent;
     private int sentWithEntries;
-    private int sentBefore;
-    private int entriesWaiting;
-    private int entriesWaitingNext;
+    private int bytes;
+    private int bytesWithEntries;
+    private short sentUrgent;
+    private short load;
+    private short entriesWaiting;
+    private short entriesWaitingNext;
     private short urgentMax;
     private short urgentMaxNext;
 
@@ -26,88 +34,109 @@ public final class SendLimiter {
         this.urgentMaxNext = urgentMax;
     }
 
+    public SendBudget budget() {
+        return budget;
+    }
+
     /**
      * Acquires budget for one datagram. Returns false if none is left in this interval.
      *
      * @param entries whether it carries or requests entries, and so may use the budget reserved for them
      */
-    boolean acquire(boolean entries) {
-        if (sent() >= limit(entries)) {
+    boolean acquire(int length, boolean entries) {
+        if (entries ? available() <= 0 : !hasBudget()) {
             local.observe(new Event.Throttled());
             return false;
         }
         sent++;
+        bytes += length + SendBudget.OVERHEAD_BYTES;
         return true;
     }
 
     /** Acquires budget for one urgent datagram: first from the urgent reserve, then from the regular budget. */
-    boolean acquireUrgent() {
+    boolean acquireUrgent(int length) {
         rollOver();
         if (sentUrgent < urgentMax) {
             sentUrgent++;
+            bytes += length + SendBudget.OVERHEAD_BYTES;
             return true;
         }
-        return acquire(false);
+        return acquire(length, false);
     }
 
     /** Records that the datagram just counted carries entries. */
-    void countEntries() {
+    void countEntries(int length) {
         sentWithEntries++;
+        bytesWithEntries += length + SendBudget.OVERHEAD_BYTES;
     }
 
     /** Returns whether another datagram may carry entries in this interval. */
     boolean acceptsEntries() {
-        return sentWithEntries() < budget.payloadsMax();
+        return payloadsAvailable() > 0;
     }
 
     /** Returns whether a datagram without entries may be sent now. */
     public boolean hasBudget() {
-        return sent() < limit(false);
+        int available = available();
+        int waiting = Math.min(entriesWaiting - sentWithEntries, payloadsAvailable());
+        return available > (waiting <= 0 ? 0 : waiting + budget.responseReserve());
     }
 
-    /** Returns the limit that applies to the next datagram. */
-    private int limit(boolean entries) {
-        int regular = regularMax();
-        int waiting = entriesWaiting - sentWithEntries;
-        return entries || waiting <= 0 ? regular : regular - waiting - budget.responseReserve();
+    /** Returns how many more datagrams of any size this interval's regular budget allows. */
+    public int available() {
+        rollOver();
+        return Math.max(0, SendBudget.fitting(budget.datagramsMax() - sent, budget.bytesMax() - bytes) - urgentMax);
+    }
+
+    /** Returns how many more datagrams of any size this interval's payload budget allows. */
+    public int payloadsAvailable() {
+        rollOver();
+        return SendBudget.fitting(budget.payloadsMax() - sentWithEntries, budget.payloadBytesMax() - bytesWithEntries);
     }
 
     /** Reserves budget for queued entries, from the next interval on. */
     public void reserveForEntries(int datagrams) {
-        entriesWaitingNext = datagrams;
+        entriesWaitingNext = (short) Math.min(datagrams, Short.MAX_VALUE);
     }
 
     /**
      * Sets the urgent reserve, from the next interval on.
      *
-     * @param datagrams 0 to 32,767, and less than the total budget
+     * @param datagrams 0 or more, and less than the budget's capacity
      */
     public void reserveForUrgent(int datagrams) {
-        urgentMaxNext = (short) datagrams;
+        urgentMaxNext = (short) Math.min(datagrams, Short.MAX_VALUE);
     }
 
-    /** Returns this interval's budget without the urgent reserve. */
+    /**
+     * Sets the urgent reserve for the state of the agent's elections. During one it is half of the budget, because a
+     * candidate sends a burst through relays that may be busy.
+     */
+    public void reserveForElection(boolean electing) {
+        reserveForUrgent(electing ? budget.capacity() / 2 : budget.kept());
+    }
+
+    /** Returns this interval's capacity without the urgent reserve. */
     public int regularMax() {
         rollOver();
-        return budget.datagramsMax() - urgentMax;
+        return budget.capacity() - urgentMax;
+    }
+
+    /** Returns how much of {@link #regularMax} is used. Several small datagrams may count as one. */
+    public int sent() {
+        return regularMax() - available();
     }
 
     /** Returns the number of datagrams sent in this interval, excluding those from the urgent reserve. */
-    public int sent() {
+    public int datagrams() {
         rollOver();
         return sent;
     }
 
-    /** Returns the number of datagrams with entries sent in this interval. */
-    public int sentWithEntries() {
+    /** Returns the share of the budget that the previous interval used, from 0 to {@link #LOAD_MAX}. */
+    public int load() {
         rollOver();
-        return sentWithEntries;
-    }
-
-    /** Returns the total number of datagrams sent in the previous interval. */
-    public int sentBefore() {
-        rollOver();
-        return sentBefore;
+        return load;
     }
 
     /** Returns the time until the next interval. */
@@ -119,16 +148,23 @@ public final class SendLimiter {
         return sent;
     }
 
+    private short currentLoad() {
+        long ofDatagrams = (long) LOAD_MAX * (sent + sentUrgent) / budget.datagramsMax();
+        return (short) Math.max(ofDatagrams, (long) LOAD_MAX * bytes / budget.bytesMax());
+    }
+
     /** Rolls over to the interval of the current input, if necessary. */
     private void rollOver() {
         long nowNanos = local.nowNanos();
         long passedNanos = nowNanos - startNanos;
         if (passedNanos >= budget.intervalNanos()) {
-            sentBefore = passedNanos < 2 * budget.intervalNanos() ? sent + sentUrgent : 0;
+            load = passedNanos < 2 * budget.intervalNanos() ? currentLoad() : 0;
             startNanos = nowNanos - Math.floorMod(nowNanos, budget.intervalNanos());
             sent = 0;
             sentUrgent = 0;
             sentWithEntries = 0;
+            bytes = 0;
+            bytesWithEntries = 0;
             entriesWaiting = entriesWaitingNext;
             urgentMax = urgentMaxNext;
         }

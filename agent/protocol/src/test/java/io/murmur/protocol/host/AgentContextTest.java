@@ -20,8 +20,10 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.RecordingHost;
+import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.Tools;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,6 +195,29 @@ class AgentContextTest {
                 .allMatch(sent -> Datagram.decoded(sent.bytes())
                         .root()
                         .equals(local.state().root())));
+    }
+
+    @Test
+    void aBandwidthBoundsTheBytesOfAnIntervalWhateverTheSizeOfTheDatagrams() {
+        SendBudget budget = SendBudget.ofBandwidth(1 << 20, 0, 0, 200_000_000);
+        Address to = Swarm.address(1);
+        for (int size : new int[] {1, 100, 1_000}) {
+            AgentContext local = local(budget);
+            Message message = new Message.Extension(Bytes.of(new byte[size]));
+            int cost = DatagramLayout.HEADER_BYTES + 3 + size + SendBudget.OVERHEAD_BYTES;
+            int sent = 0;
+            while (local.limiter().hasBudget()) {
+                assertTrue(local.send(to, message));
+                sent++;
+            }
+            assertFalse(local.send(to, message));
+            assertTrue(sent * cost > 0.8 * budget.bytesMax(), "small datagrams cost less: " + sent);
+            while (local.sendUrgent(to, message)) {
+                sent++;
+            }
+            assertTrue(sent * cost <= budget.bytesMax(), sent + " datagrams of " + cost + " bytes");
+            assertTrue(sent * cost > 0.8 * budget.bytesMax() + budget.kept() * cost, "the urgent reserve");
+        }
     }
 
     @Test
