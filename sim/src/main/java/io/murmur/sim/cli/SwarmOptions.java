@@ -289,7 +289,7 @@ final class SwarmOptions {
 
     /** Returns the identity of the run in telemetry. */
     RunIdentity identity(Scenario chosen, Options options) {
-        int size = options.shardSize(chosen.places());
+        int size = options.shardSize(chosen.places(), chosen.timing());
         return new RunIdentity(chosen.name(), options.seed(), (chosen.places() + size - 1) / size);
     }
 

@@ -69,6 +69,7 @@ final class Continuous implements Timing {
         }
     }
 
+    /** Runs a shard's inputs of this step. A step is short, so its cost must not depend on the number of agents. */
     private void work(Shard shard) {
         ShardInbox inbox = shard.worker().inbox;
         DueTimers agenda = shard.worker().agenda;
@@ -77,30 +78,32 @@ final class Continuous implements Timing {
         if (due == null && !hasDatagrams) {
             return;
         }
-        if (due == null) {
-            agenda.clear(shard.count());
-        } else {
-            agenda.sort(due, shard.count());
+        inbox.sortSparse();
+        agenda.sortSparse(due);
+        if (due != null) {
             shard.timers().recycle(due);
         }
-        if (!hasDatagrams) {
-            inbox.clear(shard.count());
-        }
-        for (int local = 0; local < shard.count(); local++) {
-            if (inbox.first(local) < inbox.first(local + 1) || agenda.first(local) < agenda.first(local + 1)) {
-                runAgent(shard, local, inbox, agenda);
+        shard.worker().prefetcher.active(shard, inbox, agenda);
+        int record = 0;
+        int timer = 0;
+        while (record < inbox.size() || timer < agenda.size()) {
+            int local = Math.min(inbox.receiver(record), agenda.local(timer));
+            int recordsEnd = record;
+            while (inbox.receiver(recordsEnd) == local) {
+                recordsEnd++;
             }
+            timer = shard.pending().open(agenda, timer, local);
+            runAgent(shard, local, inbox, record, recordsEnd);
+            record = recordsEnd;
         }
         inbox.release(shard.worker().cache);
     }
 
-    /** Processes one agent's datagrams and timers in time order. Timers win ties. */
-    private void runAgent(Shard shard, int local, ShardInbox inbox, DueTimers agenda) {
-        inbox.sortByTime(local);
+    /** Processes one agent's datagrams and pending timers in time order. Timers win ties. */
+    private void runAgent(Shard shard, int local, ShardInbox inbox, int first, int end) {
+        inbox.sortByTime(first, end);
         PendingTimers timers = shard.pending();
-        timers.open(agenda, local);
-        int record = inbox.first(local);
-        int end = inbox.first(local + 1);
+        int record = first;
         while (record < end || !timers.isEmpty()) {
             if (record < end && (timers.isEmpty() || inbox.time(record) < timers.time())) {
                 shard.deliver(local, record, nowNanos() + inbox.time(record));

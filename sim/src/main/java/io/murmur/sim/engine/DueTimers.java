@@ -1,9 +1,10 @@
 package io.murmur.sim.engine;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The timers due in one step, grouped by agent with a counting sort in per-thread scratch space. Each agent's timers
+ * The timers due in one step, grouped by agent in per-thread scratch space. Each agent's timers
  * stay in the order in which they were scheduled.
  */
 final class DueTimers {
@@ -11,18 +12,14 @@ final class DueTimers {
     private int[] agents = new int[64];
     private long[] tokens = new long[64];
     private int[] times = new int[64];
+    private long[] order = new long[64];
     private int size;
 
     /** Copies and sorts a slot's timers, for a shard of {@code capacity} agents. */
     void sort(TimingWheel.Slot due, int capacity) {
-        size = due.size();
+        reserve(due.size());
         if (starts.length < capacity + 1) {
             starts = new int[capacity + 1];
-        }
-        if (agents.length < size) {
-            agents = new int[size];
-            tokens = new long[size];
-            times = new int[size];
         }
         Arrays.fill(starts, 0, capacity + 1, 0);
         for (int i = 0; i < size; i++) {
@@ -32,22 +29,49 @@ final class DueTimers {
             starts[i + 1] += starts[i];
         }
         for (int i = 0; i < size; i++) {
-            int at = starts[Shard.localIndex(due.agent(i))]++;
-            agents[at] = due.agent(i);
-            tokens[at] = due.token(i);
-            times[at] = due.time(i);
+            copy(due, i, starts[Shard.localIndex(due.agent(i))]++);
         }
         System.arraycopy(starts, 0, starts, 1, capacity);
         starts[0] = 0;
     }
 
-    /** Removes all timers, for a shard of {@code capacity} agents. */
-    void clear(int capacity) {
+    /** Copies and sorts a slot's timers, if any, in a time that does not depend on the shard's size. */
+    void sortSparse(TimingWheel.@Nullable Slot due) {
         size = 0;
-        if (starts.length < capacity + 1) {
-            starts = new int[capacity + 1];
+        if (due == null) {
+            return;
         }
-        Arrays.fill(starts, 0, capacity + 1, 0);
+        reserve(due.size());
+        if (order.length < size) {
+            order = new long[agents.length];
+        }
+        for (int i = 0; i < size; i++) {
+            order[i] = (long) Shard.localIndex(due.agent(i)) << Integer.SIZE | i;
+        }
+        Arrays.sort(order, 0, size);
+        for (int at = 0; at < size; at++) {
+            copy(due, (int) order[at], at);
+        }
+    }
+
+    private void reserve(int count) {
+        size = count;
+        if (agents.length < size) {
+            agents = new int[size];
+            tokens = new long[size];
+            times = new int[size];
+        }
+    }
+
+    private void copy(TimingWheel.Slot due, int from, int to) {
+        agents[to] = due.agent(from);
+        tokens[to] = due.token(from);
+        times[to] = due.time(from);
+    }
+
+    /** Returns the local index of a timer's agent, or {@link Integer#MAX_VALUE} after the last timer. */
+    int local(int index) {
+        return index < size ? Shard.localIndex(agents[index]) : Integer.MAX_VALUE;
     }
 
     int size() {

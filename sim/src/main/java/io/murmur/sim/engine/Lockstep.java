@@ -160,6 +160,7 @@ final class Lockstep implements Timing {
             return;
         }
         ShardInbox inbox = shard.worker().inbox;
+        inbox.sort(shard.count());
         for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
             deliver(shard, inbox, from, Math.min(shard.count(), from + Prefetcher.BATCH));
         }
@@ -170,7 +171,7 @@ final class Lockstep implements Timing {
         long now = nowNanos();
         shard.worker().prefetcher.receivers(shard, inbox, from, to);
         for (int local = from; local < to; local++) {
-            inbox.sortByTime(local);
+            inbox.sortByTime(inbox.first(local), inbox.first(local + 1));
             for (int i = inbox.first(local); i < inbox.first(local + 1); i++) {
                 shard.deliver(local, i, now);
             }

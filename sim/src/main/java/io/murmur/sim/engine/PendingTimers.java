@@ -13,13 +13,15 @@ final class PendingTimers {
     private int size;
     private boolean open;
 
-    /** Starts an agent's step and loads its due timers. */
-    void open(DueTimers agenda, int local) {
+    /** Starts an agent's step and loads its due timers, which start at {@code first}. Returns where they end. */
+    int open(DueTimers agenda, int first, int local) {
         size = 0;
         open = true;
-        for (int i = agenda.first(local); i < agenda.first(local + 1); i++) {
-            add(agenda.agent(i), agenda.token(i), agenda.time(i));
+        int next = first;
+        for (; agenda.local(next) == local; next++) {
+            add(agenda.agent(next), agenda.token(next), agenda.time(next));
         }
+        return next;
     }
 
     /** Ends an agent's step. No more timers can be added for it. */

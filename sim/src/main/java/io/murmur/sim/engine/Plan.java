@@ -36,6 +36,9 @@ public record Plan(
     private static final int SHARD_SIZE_MAX = 1 << 20;
     private static final int SHARDS_MAX = 1_024;
 
+    /** Continuous time visits every pair of shards thousands of times per interval. */
+    private static final int CONTINUOUS_SHARDS_MAX = 16;
+
     /** The state in which the initial agents of a tree start. */
     public enum Start {
         /** The groups and units exist, and have yet to elect their leaders. */
@@ -68,7 +71,8 @@ public record Plan(
     }
 
     /** Returns the default shard size for a swarm. It grows with the swarm to limit the number of shard pairs. */
-    public static int shardSize(int agents) {
-        return Math.min(SHARD_SIZE_MAX, Math.max(SHARD_SIZE_DEFAULT, agents / SHARDS_MAX));
+    public static int shardSize(int agents, TimingKind timing) {
+        int shards = timing == TimingKind.LOCKSTEP ? SHARDS_MAX : CONTINUOUS_SHARDS_MAX;
+        return Math.min(SHARD_SIZE_MAX, Math.max(SHARD_SIZE_DEFAULT, Math.ceilDiv(agents, shards)));
     }
 }

@@ -51,6 +51,18 @@ final class Prefetcher {
         }
     }
 
+    /** Prefetches the first agents that have datagrams or timers in a step of continuous time. */
+    void active(Shard shard, ShardInbox inbox, DueTimers agenda) {
+        size = 0;
+        for (int i = 0; i < inbox.size() && size < BATCH; i++) {
+            add(shard.agent(inbox.receiver(i)));
+        }
+        for (int i = 0; i < agenda.size() && size < BATCH; i++) {
+            add(shard.agent(agenda.local(i)));
+        }
+        blackhole += size > 1 ? parts() : 0;
+    }
+
     private void add(@Nullable Agent agent) {
         if (agent != null) {
             agents[size++] = agent;

@@ -292,7 +292,7 @@ final class Shard implements Host {
         }
     }
 
-    /** Collects and sorts the datagrams that all shards have queued for this one in a slot. Returns false if none. */
+    /** Collects the datagrams that all shards have queued for this one in a slot. Returns false if none. */
     boolean gather(Shard[] shards, int slot) {
         ShardInbox inbox = worker.inbox;
         for (Shard source : shards) {
@@ -300,9 +300,6 @@ final class Shard implements Host {
             if (queue != null && !queue.isEmpty()) {
                 inbox.gather(queue);
             }
-        }
-        if (inbox.size() > 0) {
-            inbox.sort(agents.length);
         }
         return inbox.size() > 0;
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * The datagrams that a shard receives in one step, ordered by receiver, time, sender and sequence number. They are
- * grouped by receiver with a counting sort in per-thread scratch space.
+ * grouped by receiver in per-thread scratch space.
  */
 final class ShardInbox {
     private static final int LINE_BYTES = 64;
@@ -91,12 +91,24 @@ final class ShardInbox {
         starts[0] = 0;
     }
 
-    /** Removes all datagrams, for a shard of {@code agents} agents. */
-    void clear(int agents) {
-        if (starts.length < agents + 1) {
-            starts = new int[agents + 1];
+    /** Groups the datagrams by receiver, in a time that does not depend on the shard's size. */
+    void sortSparse() {
+        if (sorted.length < size) {
+            sorted = new long[locations.length];
         }
-        Arrays.fill(starts, 0, agents + 1, 0);
+        for (int i = 0; i < size; i++) {
+            sorted[i] = (long) receivers[i] << Integer.SIZE | i;
+        }
+        Arrays.sort(sorted, 0, size);
+        for (int i = 0; i < size; i++) {
+            receivers[i] = (int) (sorted[i] >>> Integer.SIZE);
+            sorted[i] = locations[(int) sorted[i]];
+        }
+    }
+
+    /** Returns a record's receiver after {@link #sortSparse}, or {@link Integer#MAX_VALUE} after the last record. */
+    int receiver(int index) {
+        return index < size ? receivers[index] : Integer.MAX_VALUE;
     }
 
     int size() {
@@ -133,12 +145,11 @@ final class ShardInbox {
     }
 
     /** Sorts one receiver's records by time, then sender. The sort is stable. */
-    void sortByTime(int receiver) {
+    void sortByTime(int from, int to) {
         if (ordered) {
             return;
         }
-        int from = starts[receiver];
-        for (int i = from + 1; i < starts[receiver + 1]; i++) {
+        for (int i = from + 1; i < to; i++) {
             long moving = sorted[i];
             int j = i;
             while (j > from && isAfter(sorted[j - 1], moving)) {

@@ -2,11 +2,13 @@ package io.murmur.sim.engine;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's timers in a timing wheel: one slot for each step in the near future, and an overflow list that is scanned
- * once per revolution. Timers are stored in small, reusable blocks.
+ * A shard's timers in a timing wheel: one slot for each step in the near future, and an overflow list for each
+ * later revolution. Timers are stored in small, reusable blocks.
  */
 final class TimingWheel {
     private static final int SLOTS = 128;
@@ -16,8 +18,9 @@ final class TimingWheel {
 
     private final @Nullable Slot[] slots = new Slot[SLOTS];
     private final ArrayDeque<Block> idle = new ArrayDeque<>();
-    private final Slot overflow = new Slot();
-    private long[] overflowSteps = new long[8];
+    /** The timers of later revolutions, by their first step. */
+    private final Map<Long, Overflow> overflows = new HashMap<>();
+
     private long revolutionStart;
 
     private static final class Block {
@@ -40,6 +43,12 @@ final class TimingWheel {
         int time(int at) {
             return times == null ? 0 : times[at];
         }
+    }
+
+    /** The timers of one later revolution, in the order in which they were scheduled, and the slot of each. */
+    private static final class Overflow {
+        final Slot timers = new Slot();
+        byte[] slots = new byte[8];
     }
 
     /** The timers of one step, in the order in which they were scheduled. */
@@ -88,11 +97,12 @@ final class TimingWheel {
             append(slot(step), agent, token, time);
             return;
         }
-        if (overflow.size == overflowSteps.length) {
-            overflowSteps = Arrays.copyOf(overflowSteps, 2 * overflow.size);
+        Overflow overflow = overflows.computeIfAbsent(step & ~(long) SLOT_MASK, _ -> new Overflow());
+        if (overflow.timers.size == overflow.slots.length) {
+            overflow.slots = Arrays.copyOf(overflow.slots, 2 * overflow.timers.size);
         }
-        overflowSteps[overflow.size] = step;
-        append(overflow, agent, token, time);
+        overflow.slots[overflow.timers.size] = (byte) (step & SLOT_MASK);
+        append(overflow.timers, agent, token, time);
     }
 
     private void append(Slot slot, int agent, long token, int time) {
@@ -130,16 +140,14 @@ final class TimingWheel {
     }
 
     private void cascade() {
-        int kept = 0;
-        for (int i = 0; i < overflow.size; i++) {
-            if (overflowSteps[i] < revolutionStart + SLOTS) {
-                append(slot(overflowSteps[i]), overflow.agent(i), overflow.token(i), overflow.time(i));
-            } else {
-                overflow.put(kept, overflow.agent(i), overflow.token(i), overflow.time(i));
-                overflowSteps[kept++] = overflowSteps[i];
+        Overflow overflow = overflows.remove(revolutionStart);
+        if (overflow != null) {
+            Slot timers = overflow.timers;
+            for (int i = 0; i < timers.size; i++) {
+                append(slot(overflow.slots[i]), timers.agent(i), timers.token(i), timers.time(i));
             }
+            recycle(timers);
         }
-        overflow.size = kept;
     }
 
     /** Releases a drained slot's blocks for reuse. */

@@ -77,7 +77,7 @@ public record SwarmSpec(
                 TimingKind.NETWORK,
                 seed,
                 threads,
-                Plan.shardSize(agents),
+                Plan.shardSize(agents, TimingKind.NETWORK),
                 conditions);
     }
 }

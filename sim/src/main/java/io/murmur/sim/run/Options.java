@@ -1,6 +1,7 @@
 package io.murmur.sim.run;
 
 import io.murmur.sim.engine.Plan;
+import io.murmur.sim.engine.TimingKind;
 
 /**
  * The options of a run. Only the seed affects what happens; {@code end} determines when the run stops.
@@ -31,7 +32,7 @@ public record Options(long seed, int threads, int shardSize, End end) {
     }
 
     /** Returns the shard size for a swarm of the given capacity. */
-    public int shardSize(int capacity) {
-        return shardSize > 0 ? shardSize : Plan.shardSize(capacity);
+    public int shardSize(int capacity, TimingKind timing) {
+        return shardSize > 0 ? shardSize : Plan.shardSize(capacity, timing);
     }
 }

@@ -220,7 +220,7 @@ public final class Simulation {
                 scenario.timing(),
                 options.seed(),
                 options.threads(),
-                options.shardSize(scenario.places()),
+                options.shardSize(scenario.places(), scenario.timing()),
                 now.network().conditions(options.seed()),
                 scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED);
     }

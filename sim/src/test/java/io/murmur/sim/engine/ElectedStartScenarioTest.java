@@ -37,7 +37,7 @@ class ElectedStartScenarioTest {
                 timing,
                 SEED,
                 1,
-                Plan.shardSize(agents),
+                Plan.shardSize(agents, timing),
                 scenario.network().conditions(SEED),
                 Plan.Start.ELECTED);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
