@@ -20,6 +20,9 @@ public final class TimerKinds {
     /** Requests offered entries that have not arrived. */
     public static final int OFFERS = Timer.EXTENSION + 21;
 
+    /** The retries and deadlines of gathers. */
+    public static final int GATHER = Timer.EXTENSION + 22;
+
     /** The voters' periodic tick while a question is open. */
     public static final int DECISIONS = Timer.EXTENSION + 32;
     /** A timeout within an agreement round. */

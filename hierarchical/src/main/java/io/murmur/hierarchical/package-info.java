@@ -14,6 +14,8 @@
  * <li>{@code legacy}: detection of agents of older releases.
  * <li>{@code report}: reports to leaders, directory synchronisation and aggregation.
  * <li>{@code reshape}: splitting and merging groups and trees.
+ * <li>{@code facts}: the tags, services, load and keys that agents publish.
+ * <li>{@code gather} and its subpackage: questions to every group.
  * <li>{@code agent}: the entry point, which dispatches an agent's inputs.
  * </ol>
  */

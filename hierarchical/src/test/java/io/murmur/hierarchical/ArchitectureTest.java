@@ -30,6 +30,9 @@ class ArchitectureTest {
             "legacy",
             "report",
             "reshape",
+            "facts",
+            "gather.query",
+            "gather",
             "agent");
 
     @ArchTest

@@ -3,6 +3,11 @@ package io.murmur.hierarchical.agent;
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.facts.FactIndex;
+import io.murmur.hierarchical.facts.Facts;
+import io.murmur.hierarchical.gather.Gather;
+import io.murmur.hierarchical.gather.GatherContext;
+import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
@@ -46,7 +51,10 @@ public final class Hierarchy implements Extension, Decider {
     private final GroupMoves moves;
     private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
+    private final FactIndex facts;
     private final @Nullable Decisions decisions;
+    /** Null while no gather involves this agent. */
+    private @Nullable Gather gather;
     /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
     private @Nullable Startup startup;
 
@@ -82,6 +90,7 @@ public final class Hierarchy implements Extension, Decider {
         this.local = local;
         this.settings = settings;
         this.groups = new LocalGroups(local, settings, store, interner, tree);
+        this.facts = new FactIndex(interner);
         this.moves = new GroupMoves(local, settings, groups);
         this.treeProtocol = new TreeProtocol(local, settings, groups, moves);
         this.dissemination = new TreeDissemination(local, settings.spread(), settings.intervalNanos(), groups);
@@ -104,6 +113,28 @@ public final class Hierarchy implements Extension, Decider {
     public int count(long nowNanos) {
         local.now(nowNanos);
         return treeProtocol.counting().start();
+    }
+
+    /** Starts a gather. Its result is emitted as {@link GatherEvent.Completed}, possibly before this call returns. */
+    public void gather(long nowNanos, long number, GatherQuery<?> query, long withinNanos) {
+        local.now(nowNanos);
+        Gather running = gather();
+        running.start(number, query, withinNanos);
+        running.advance();
+        local.schedule(0, Timer.token(TimerKinds.GATHER, 0)); // an input ends by running the queued claims
+    }
+
+    private Gather gather() {
+        if (gather == null) {
+            gather = new Gather(new GatherContext(
+                    local, settings, groups, facts, treeProtocol.summaries(), treeProtocol.directories()));
+        }
+        return gather;
+    }
+
+    /** Returns the tags, services, load and keys in this agent's state. */
+    public Facts facts() {
+        return facts.current(local.state());
     }
 
     /** Returns the groups and units in which the agent holds the leader lease at {@code nowNanos}. */
@@ -197,9 +228,12 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        groups.addresses().put(datagram.sender(), reply.to());
+        if (body.first() != Family.GATHER) { // requesters would evict the addresses of unit members
+            groups.addresses().put(datagram.sender(), reply.to());
+        }
         switch (body.first()) {
             case Family.ELECTION -> onElectionMessage(body, datagram.sender());
+            case Family.GATHER -> gather().receive(body, datagram.sender(), reply);
             case Family.SPREAD -> dissemination.receive(body, datagram, reply);
             case Family.TREE -> onTreeMessage(body, datagram, reply);
             case Family.LEGACY -> {
@@ -299,6 +333,7 @@ public final class Hierarchy implements Extension, Decider {
             case TimerKinds.MULTICAST -> dissemination.spread(Timer.turn(token));
             case TimerKinds.ANNOUNCEMENTS -> dissemination.announce(Timer.turn(token));
             case TimerKinds.TICK -> tick();
+            case TimerKinds.GATHER -> gather().fire();
             case TimerKinds.ORDERS -> treeProtocol.flushOrders();
             case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
@@ -321,6 +356,7 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public void onEntryApplied(Entry entry) {
+        facts.onEntry(entry);
         treeProtocol.legacy().onEntryApplied(entry);
         if (decisions != null) {
             decisions.onEntry(entry);
@@ -336,6 +372,10 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public void settle() {
+        if (gather != null) {
+            gather.advance();
+            gather = gather.isIdle() ? null : gather;
+        }
         if (decisions != null) {
             decisions.settle();
         }

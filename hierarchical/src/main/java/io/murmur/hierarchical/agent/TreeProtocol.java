@@ -263,6 +263,10 @@ final class TreeProtocol {
         return reports.legacy();
     }
 
+    DirectorySync directories() {
+        return sync;
+    }
+
     Summaries summaries() {
         return summaries;
     }

@@ -39,6 +39,7 @@ public final class LocalGroup implements ElectionHost {
     private final long group;
     private final Election election;
     private final long replaced;
+    private final long enteredNanos;
 
     private final AgentContext local;
     private final LocalGroups groups;
@@ -78,6 +79,7 @@ public final class LocalGroup implements ElectionHost {
         this.level = level;
         this.group = group;
         this.replaced = replaced;
+        this.enteredNanos = local.nowNanos();
         this.local = local;
         this.groups = groups;
         this.lastLedNanos = local.nowNanos();
@@ -104,6 +106,11 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the dissolved group that this one succeeds, or 0. */
     public long replaced() {
         return replaced;
+    }
+
+    /** Returns whether this agent entered the group less than {@code nanos} ago. */
+    public boolean isYoungerThan(long nanos) {
+        return local.nowNanos() - enteredNanos < nanos;
     }
 
     /** Handles a timer of this level, ignoring those of former groups. */

@@ -31,6 +31,8 @@ final class DescriptorFetch {
     private final RateLimit responses;
     /** The fingerprints in the leader's last index for which this agent has no descriptor. */
     private List<Long> awaited = List.of();
+    /** When an index last listed more groups than this agent knew. */
+    private long incompleteNanos = Long.MIN_VALUE / 2;
 
     DescriptorFetch(AgentContext local, LocalGroups groups, HierarchySettings settings) {
         this.local = local;
@@ -56,6 +58,14 @@ final class DescriptorFetch {
         } else {
             local.send(peer.address(), request);
         }
+    }
+
+    void markIncomplete() {
+        incompleteNanos = local.nowNanos();
+    }
+
+    boolean wasIncompleteWithin(long nanos) {
+        return local.nowNanos() - incompleteNanos < nanos;
     }
 
     /** Sends the requested descriptors, up to the rate limit. */

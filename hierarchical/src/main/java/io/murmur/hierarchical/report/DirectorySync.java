@@ -156,8 +156,19 @@ public final class DirectorySync {
             groups.tree(groups.tree().with(Directory.of(index.unit(), index.level(), kept)));
         }
         if (!missing.isEmpty()) {
+            if (known == null
+                    || known.unit() != index.unit()
+                    || known.size() < index.fingerprints().size()) {
+                fetch().markIncomplete();
+            }
             fetch().request(index, kept, missing, reply);
         }
+    }
+
+    /** Returns whether a directory may lack groups that its unit's leader lists. The next report finds out. */
+    public boolean isFetching() {
+        return fetch != null
+                && fetch.wasIncompleteWithin(2 * settings.formation().reportNanos());
     }
 
     /** Applies the list of a unit's missing groups, so that it survives a change of leader. */

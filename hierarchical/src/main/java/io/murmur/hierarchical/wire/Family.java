@@ -15,6 +15,9 @@ public final class Family {
     /** Voting: ballots, and agreement on blocks of results. */
     public static final int DECISION = 4;
 
+    /** Gathers: requests down the tree, and their merged answers. */
+    public static final int GATHER = 5;
+
     /** Detection of agents of older releases. */
     public static final int LEGACY = 8;
 

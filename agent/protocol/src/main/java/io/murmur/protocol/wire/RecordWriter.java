@@ -69,6 +69,11 @@ public final class RecordWriter {
         return sized(Bytes.of(bits.toByteArray()));
     }
 
+    /** Returns the number of bytes written. */
+    public int length() {
+        return length;
+    }
+
     public byte[] toArray() {
         return Arrays.copyOf(bytes, length);
     }

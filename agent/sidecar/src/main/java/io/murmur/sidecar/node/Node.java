@@ -339,6 +339,10 @@ public final class Node implements AutoCloseable {
         return requests.queries();
     }
 
+    public Gathers gathers() {
+        return new Gathers(this, requests.gathers());
+    }
+
     /** Counts the swarm's agents, and those that have the same state. */
     public CompletableFuture<Counted> count() {
         CompletableFuture<Counted> result = new CompletableFuture<>();

@@ -6,18 +6,29 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
+import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.gather.query.TallyQuery;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Real agents in this JVM that share a key. Unless a test overrides it, each binds free loopback ports and joins the first. */
 public final class TestSwarm implements AutoCloseable {
+    /** The settings of {@link #startTree}. */
+    public static final String TREE =
+            "{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2, report: 500ms}}";
+
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS)
             .build();
@@ -56,16 +67,65 @@ public final class TestSwarm implements AutoCloseable {
         }
     }
 
-    /** Returns the configuration of the next agent. */
-    public Config config(String yaml) {
+    /**
+     * Starts agents in a tree with groups of at most four, and blocks until it has settled. Nine give three groups or
+     * more.
+     *
+     * @param yaml the settings of the agent with each number, as in {@link #start}
+     */
+    public List<Sidecar> startTree(int size, IntFunction<String> yaml) {
+        for (int i = 0; i < size; i++) {
+            start(config(TREE, yaml.apply(i)));
+        }
+        awaitTree();
+        return agents();
+    }
+
+    public List<Sidecar> startTree(int size, String yaml) {
+        return startTree(size, _ -> yaml);
+    }
+
+    /** Blocks until every group has a leader and at most the maximum size, and every agent can gather all agents. */
+    public void awaitTree() {
+        Eventually.until(() -> agents.stream().allMatch(this::seesWholeTree));
+    }
+
+    private boolean seesWholeTree(Sidecar agent) {
+        View view = agent.node().view();
+        if (view.tree() == null
+                || view.tree().cutOff()
+                || view.roster().live() > agent.node().config().tree().groupMax()) {
+            return false;
+        }
+        var all = agent.node()
+                .gathers()
+                .start(new TallyQuery(MemberFilter.ALL, TallyQuery.By.STATUS), Duration.ofSeconds(1))
+                .join();
+        return !all.partial() && all.coverage().agents() == agents.size();
+    }
+
+    /** Returns the running agents by group. */
+    public List<List<Sidecar>> groups() {
+        return List.copyOf(agents.stream()
+                .collect(Collectors.groupingBy(
+                        agent -> agent.node().gathers().group().join().group(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values());
+    }
+
+    /** Returns the configuration of the next agent. Later YAML documents override earlier ones. */
+    public Config config(String... documents) {
         String seed = agents.isEmpty() ? "" : "'" + address(agents.getFirst()) + "'";
         String defaults = "{agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}, api: {bind: '127.0.0.1:0'}}"
                 .formatted(started, seed);
         try {
             ObjectNode merged = YAML.readValue(defaults, ObjectNode.class);
-            YAML.readTree(yaml)
-                    .forEachEntry((section, keys) ->
-                            merged.withObjectProperty(section).setAll((ObjectNode) keys));
+            for (String yaml : documents) {
+                YAML.readTree(yaml)
+                        .forEachEntry((section, keys) ->
+                                merged.withObjectProperty(section).setAll((ObjectNode) keys));
+            }
             return parse(merged.toString());
         } catch (IOException e) {
             throw new IllegalArgumentException(e);

@@ -1,0 +1,54 @@
+package io.murmur.sidecar.node;
+
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.facts.FactIndex;
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.gather.query.GroupState;
+import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.host.Event;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The gathers that are in progress, and the facts of a flat swarm. Runs on the event loop. */
+final class GatherRequests implements Observer {
+    private final Map<Long, CompletableFuture<Gathered<?>>> pending = new ConcurrentHashMap<>();
+    private final FactIndex flatFacts = new FactIndex(ValueInterner.NONE);
+    private long numbered;
+
+    GroupState group(Agent agent) {
+        return agent.extension() instanceof Hierarchy hierarchy
+                ? new GroupState(hierarchy.persistedGroup(), agent.roster(), hierarchy.facts(), agent.state())
+                : new GroupState(0, agent.roster(), flatFacts.current(agent.state()), agent.state());
+    }
+
+    void start(
+            Hierarchy hierarchy,
+            long nowNanos,
+            GatherQuery<?> query,
+            long withinNanos,
+            CompletableFuture<Gathered<?>> result) {
+        long number = ++numbered;
+        pending.put(number, result);
+        var _ = result.whenComplete((_, _) -> pending.remove(number));
+        hierarchy.gather(nowNanos, number, query, withinNanos);
+    }
+
+    @Override
+    public void event(Event event) {
+        switch (event) {
+            case Event.EntryWritten written -> flatFacts.onEntry(written.entry());
+            case Event.EntryApplied applied -> flatFacts.onEntry(applied.entry());
+            case GatherEvent.Completed<?> completed -> {
+                CompletableFuture<Gathered<?>> waiting = pending.get(completed.number());
+                if (waiting != null) {
+                    waiting.complete(completed.result());
+                }
+            }
+            default -> {}
+        }
+    }
+}

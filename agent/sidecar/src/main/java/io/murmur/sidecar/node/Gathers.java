@@ -1,0 +1,54 @@
+package io.murmur.sidecar.node;
+
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.gather.Coverage;
+import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.gather.query.GroupState;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Asks questions of the whole swarm, whatever its topology. Thread-safe. */
+public final class Gathers {
+    /** An agent that has stopped or gone silent never completes a gather. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final Node node;
+    private final GatherRequests requests;
+
+    Gathers(Node node, GatherRequests requests) {
+        this.node = node;
+        this.requests = requests;
+    }
+
+    /** Completes with what this agent knows of its group, which in a flat swarm is everybody. */
+    public CompletableFuture<GroupState> group() {
+        return node.execute((agent, _) -> requests.group(agent));
+    }
+
+    /**
+     * Starts a gather. In a flat swarm the agent answers alone, so there the query must neither ask every agent nor
+     * make claims. The future may complete on the event loop.
+     */
+    @SuppressWarnings("unchecked") // the kernel answers with the query's type
+    public <A> CompletableFuture<Gathered<A>> start(GatherQuery<A> query, Duration within) {
+        if (!node.config().hierarchical()) {
+            return group().thenApplyAsync(
+                            all -> new Gathered<>(
+                                    query.answer(all),
+                                    Coverage.ofGroup(all.roster().live()),
+                                    Gathered.Outcome.WHOLE,
+                                    0),
+                            Thread::startVirtualThread);
+        }
+        CompletableFuture<Gathered<?>> result = new CompletableFuture<>();
+        var _ = result.orTimeout(within.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
+        return node.execute((agent, now) -> {
+                    requests.start((Hierarchy) agent.extension(), now, query, within.toNanos(), result);
+                    return true;
+                })
+                .thenCompose(_ -> result)
+                .thenApply(gathered -> (Gathered<A>) gathered);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What agents publish about themselves: tags, services, load and keys. {@link io.murmur.hierarchical.facts.Facts} is the
+ * decoded form of those entries, and {@link io.murmur.hierarchical.facts.FactIndex} keeps it in step with a state.
+ */
+@NullMarked
+package io.murmur.hierarchical.facts;
+
+import org.jspecify.annotations.NullMarked;

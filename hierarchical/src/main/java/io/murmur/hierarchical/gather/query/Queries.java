@@ -1,0 +1,31 @@
+package io.murmur.hierarchical.gather.query;
+
+import io.murmur.protocol.wire.RecordReader;
+
+/** The codes and decoding of all queries. */
+public final class Queries {
+    static final int MEMBERS = 1;
+    static final int BEST = 2;
+    static final int TALLY = 3;
+    static final int HOLDERS = 4;
+    static final int FORGET = 5;
+
+    private Queries() {}
+
+    /**
+     * Reads a query.
+     *
+     * @throws IllegalArgumentException if its kind is unknown or a field is out of range
+     */
+    public static GatherQuery<?> read(RecordReader from) {
+        int code = from.u8();
+        return switch (code) {
+            case MEMBERS -> MemberQuery.readQuery(from);
+            case BEST -> BestQuery.readQuery(from);
+            case TALLY -> TallyQuery.readQuery(from);
+            case HOLDERS -> new HolderQuery(from.hash(), from.u64());
+            case FORGET -> new ForgetQuery(from.u64());
+            default -> throw new IllegalArgumentException("unknown kind of query: " + code);
+        };
+    }
+}
