@@ -1,5 +1,6 @@
 package io.murmur.sidecar.bench;
 
+import io.murmur.hierarchical.facts.Where;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
@@ -18,7 +19,7 @@ import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.service.Catalogue;
-import io.murmur.sidecar.service.Where;
+import io.murmur.sidecar.service.TagMatcher;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,7 +81,8 @@ final class Choosing {
     }
 
     private List<RankedAgent> choose() {
-        return AgentSelector.of(Where.members(roster, Zone.NONE, WORKERS, catalogue::tags), catalogue::condition, WISH);
+        return AgentSelector.of(
+                TagMatcher.members(roster, Zone.NONE, WORKERS, catalogue::tags), catalogue::condition, WISH);
     }
 
     static void measure(int size) {

@@ -6,6 +6,7 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.RegistrationException;
+import io.murmur.sidecar.service.Registrations;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Services.Search;
 import java.net.SocketException;
@@ -24,6 +25,7 @@ final class Discovery {
     private static final Search ANY = new Search(List.of(), false, false, 1);
 
     private final List<Catalogue> catalogues = new ArrayList<>();
+    private final List<Registrations> registrations = new ArrayList<>();
     private final Millis found = new Millis();
     private final Millis gone = new Millis();
 
@@ -35,6 +37,7 @@ final class Discovery {
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(catalogues.get(i)))) {
             List<Services> services = new ArrayList<>();
             for (int i = 0; i < agents; i++) {
+                registrations.add(new Registrations(swarm.nodes().get(i), catalogues.get(i)));
                 services.add(new Services(swarm.nodes().get(i), catalogues.get(i)));
             }
             for (int run = 0; run < WARM_UP_RUNS; run++) {
@@ -58,11 +61,11 @@ final class Discovery {
         System.out.printf("services: %d agents, a dead one found by none: %s%n", agents, gone);
     }
 
-    private static void register(Swarm swarm, List<Services> services, int agent, String name, Millis times)
+    private void register(Swarm swarm, List<Services> services, int agent, String name, Millis times)
             throws ConfigException, RegistrationException {
         ServiceSpec service = ServiceSpec.read(name, "{port: 80, address: 127.0.0.1}");
         long start = System.nanoTime();
-        services.get(agent).register(service).join();
+        registrations.get(agent).register(service).join();
         await(swarm, start, times, i -> !services.get(i).find(name, ANY).isEmpty());
     }
 

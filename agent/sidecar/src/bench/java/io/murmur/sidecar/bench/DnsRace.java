@@ -68,7 +68,7 @@ final class DnsRace {
         for (Map.Entry<String, Set<String>> service : expected.entrySet()) {
             for (String address : service.getValue()) {
                 String body = "{port: 80, id: at-%s, address: %s}".formatted(address.replace('.', '-'), address);
-                agent.services()
+                agent.registrations()
                         .register(ServiceSpec.read(service.getKey(), body))
                         .join();
             }

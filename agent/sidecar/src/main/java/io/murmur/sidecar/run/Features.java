@@ -26,6 +26,8 @@ import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.ChoiceRoutes;
 import io.murmur.sidecar.service.LoadReport;
+import io.murmur.sidecar.service.RegistrationRoutes;
+import io.murmur.sidecar.service.Registrations;
 import io.murmur.sidecar.service.ServiceRoutes;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.TagMatcher;
@@ -65,6 +67,7 @@ final class Features {
     record Handles(
             Operations operations,
             Services services,
+            Registrations registrations,
             @Nullable DnsServer dns,
             @Nullable LedgerHost ledger) {}
 
@@ -98,6 +101,7 @@ final class Features {
         Counts counts = new Counts(node, entries);
         Operations operations = Operations.of(node, keyring, source, keyEntries, Preflight::check);
 
+        Registrations registrations = add(new Registrations(node, catalogue));
         Services services = add(new Services(node, catalogue));
         TagMatcher tags = new TagMatcher(services);
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
@@ -109,8 +113,9 @@ final class Features {
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags));
         add(new ChoiceRoutes(node, tags));
-        add(new ServiceRoutes(node, services, entries));
-        add(new TagRoutes(services, entries));
+        add(new ServiceRoutes(node, services));
+        add(new RegistrationRoutes(registrations, entries));
+        add(new TagRoutes(registrations, entries));
         add(new AdminRoutes(node, operations, version));
         add(operations.keys());
         add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
@@ -119,11 +124,11 @@ final class Features {
         startVoting(node, store, telemetry);
 
         if (telemetry != null) {
-            telemetry.observeApplications(services, handlers, dns);
+            telemetry.observeApplications(registrations, handlers, dns);
         }
         handlers.start(node, tags.inbox(node));
-        services.tick(); // registers the configured services and tags before the API serves
-        return new Handles(operations, services, dns, ledger);
+        registrations.tick(); // registers the configured services and tags before the API serves
+        return new Handles(operations, services, registrations, dns, ledger);
     }
 
     private @Nullable LedgerHost startLedger(Node node, Operations operations, @Nullable AgentTelemetry telemetry) {

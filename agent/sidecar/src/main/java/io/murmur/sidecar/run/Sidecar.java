@@ -16,6 +16,7 @@ import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.service.Registrations;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.EphemeralStore;
@@ -162,6 +163,10 @@ public final class Sidecar implements AutoCloseable {
 
     public Services services() {
         return handles.services();
+    }
+
+    public Registrations registrations() {
+        return handles.registrations();
     }
 
     /** Returns the API server, or null if it is disabled. */

@@ -1,12 +1,15 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.Tags;
+import io.murmur.hierarchical.facts.EntryFields;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.State;
+import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.publish.Liveness;
 import io.murmur.sidecar.publish.PublishedIndex;
 import io.murmur.sidecar.publish.PublishedIndex.Item;
 import java.util.ArrayList;
@@ -41,6 +44,7 @@ public final class Catalogue implements Observer {
             remoteAgents.reports());
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Node node;
     private boolean changed;
     private volatile long changes;
 
@@ -51,8 +55,9 @@ public final class Catalogue implements Observer {
         return SERVICE + service + "/" + id;
     }
 
-    void restore(State state) {
-        indexes.forEach(index -> index.restore(state));
+    void start(Node started) {
+        node = started;
+        indexes.forEach(index -> index.restore(started.view().state()));
     }
 
     void sweep(Supplier<State> current) {
@@ -93,7 +98,11 @@ public final class Catalogue implements Observer {
 
     private synchronized @Nullable Tags decodeTags(String name, Entry entry) {
         EntryFields facts = EntryFields.read(entry.value());
-        return facts == null ? null : tags.intern(facts.tags());
+        try {
+            return facts == null ? null : tags.intern(new Tags(facts.tags()));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     private synchronized @Nullable AgentCondition decodeCondition(String name, Entry entry) {
@@ -125,13 +134,29 @@ public final class Catalogue implements Observer {
         changed = true;
     }
 
-    /** Returns the names of all services, sorted. */
-    synchronized List<String> names() {
+    /** Returns the names of all services that have an instance at a live agent, sorted. */
+    public List<String> names() {
+        return allNames().stream().filter(name -> !instances(name).isEmpty()).toList();
+    }
+
+    private synchronized List<String> allNames() {
         return List.copyOf(byService.keySet());
     }
 
-    /** Returns all instances of a service, healthy or not. */
-    synchronized List<Instance> instances(String service) {
+    /** Returns the instances of a service at live agents, healthy or not. */
+    public List<Instance> instances(String service) {
+        return allInstances(service).stream().filter(this::isAlive).toList();
+    }
+
+    private boolean isAlive(Instance instance) {
+        Node started = Objects.requireNonNull(node);
+        return Liveness.isAlive(
+                Liveness.status(started.view().roster(), instance.owner()),
+                started.config().hierarchical(),
+                remoteAgents.isAlive(instance));
+    }
+
+    private synchronized List<Instance> allInstances(String service) {
         return new ArrayList<>(byService.getOrDefault(service, Map.of()).values());
     }
 
@@ -163,16 +188,16 @@ public final class Catalogue implements Observer {
     }
 
     /** Returns a counter that increases whenever a service, a tag or a member changes. */
-    long changes() {
+    public long changes() {
         return changes;
     }
 
     /** Adds a listener that runs on the agent's event loop after each change. */
-    void addListener(Runnable listener) {
+    public void addListener(Runnable listener) {
         listeners.add(listener);
     }
 
-    void removeListener(Runnable listener) {
+    public void removeListener(Runnable listener) {
         listeners.remove(listener);
     }
 }

@@ -68,7 +68,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         Audience audience = TagRoutes.audience(request);
         View view = node.view();
         List<Member> members =
-                Where.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
+                TagMatcher.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
 
         List<ChosenDocument> chosen = AgentSelector.of(members, tags.services()::condition, wish).stream()
                 .map(agent -> document(agent, wish))

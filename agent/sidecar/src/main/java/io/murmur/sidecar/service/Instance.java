@@ -4,6 +4,8 @@ import io.murmur.config.CheckSpec;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.IpLiteral;
 import io.murmur.config.ServiceSpec;
+import io.murmur.config.Tags;
+import io.murmur.hierarchical.facts.EntryFields;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
 import java.net.InetAddress;
@@ -68,11 +70,11 @@ public record Instance(
             values.put("within", check.within().toString());
         }
         values.values().removeIf(String::isEmpty);
-        return new EntryFields(values, spec.tags()).encode();
+        return new EntryFields(values, spec.tags().values()).encode();
     }
 
     /** Decodes an instance, or returns null if the value is malformed. */
-    static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
+    public static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
         EntryFields fields = EntryFields.read(value);
         if (fields == null || !IpLiteral.isAddress(fields.value("address"))) {
             return null;
@@ -83,7 +85,7 @@ public record Instance(
                     id.equals(name) ? "" : id,
                     fields.value("address"),
                     Integer.parseInt(fields.value("port")),
-                    fields.tags(),
+                    new Tags(fields.tags()),
                     check(fields));
             spec.requireComplete();
             return new Instance(

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.config.Tags;
+import io.murmur.hierarchical.facts.EntryFields;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.wire.Bytes;
@@ -70,7 +70,7 @@ final class RemoteAgents {
         dead.stream()
                 .limit(Liveness.REPORTED_MAX)
                 .forEach(id -> fields.put(HexFormat.of().toHexDigits(id), "dead"));
-        return new EntryFields(fields, Tags.NONE).encode();
+        return new EntryFields(fields, Map.of()).encode();
     }
 
     private static @Nullable Report decode(String name, Entry entry) {

@@ -2,6 +2,7 @@ package io.murmur.sidecar.service;
 
 import io.murmur.config.Tags;
 import io.murmur.config.text.TextFile;
+import io.murmur.hierarchical.facts.Where;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.feature.Feature;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** The routes for this agent's tags, and the parameters that select agents by zone and tag. */
-public record TagRoutes(Services services, Entries entries) implements Feature {
+public record TagRoutes(Registrations registrations, Entries entries) implements Feature {
     public static final Parameter ZONE =
             Parameter.query("zone", "Selects agents in this zone or its sub-zones, such as `eu-west/1a`.");
     public static final Parameter WHERE = new Parameter(
@@ -86,7 +87,7 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
 
     private ApiResponse change(UnaryOperator<Tags> change) throws ApiException {
         try {
-            entries.awaitWrite(services.updateTags(change));
+            entries.awaitWrite(registrations.updateTags(change));
             return document();
         } catch (IllegalArgumentException e) {
             throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
@@ -94,6 +95,6 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
     }
 
     private ApiResponse document() {
-        return ApiResponse.json(200, new TagsDocument(services.localTags().values()));
+        return ApiResponse.json(200, new TagsDocument(registrations.localTags().values()));
     }
 }

@@ -1,8 +1,8 @@
 /**
  * Service discovery, health checks, tags, and choosing agents for a task.
  *
- * <p>Start with {@link io.murmur.sidecar.service.Services}. It publishes this agent's services through
- * {@code LocalServices}, and looks up those of the swarm in the {@link io.murmur.sidecar.service.Catalogue}.
+ * <p>Start with {@link io.murmur.sidecar.service.Registrations}, which publishes this agent's services and tags, and
+ * {@link io.murmur.sidecar.service.Services}, which looks up those of the swarm.
  */
 @NullMarked
 package io.murmur.sidecar.service;

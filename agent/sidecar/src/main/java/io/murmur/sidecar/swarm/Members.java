@@ -1,5 +1,6 @@
 package io.murmur.sidecar.swarm;
 
+import io.murmur.hierarchical.facts.Where;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -10,7 +11,6 @@ import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Services;
-import io.murmur.sidecar.service.Where;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ record Members(Node node) {
     MembersDocument list(Services services, List<Where> where) {
         List<Member> found = new ArrayList<>();
         node.view().roster().forEach(member -> {
-            if (Where.all(where, services.tags(member.id()))) {
+            if (Where.all(where, services.tags(member.id()).values())) {
                 found.add(member);
             }
         });

@@ -16,7 +16,7 @@ import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.node.PatternWatch;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.OpenResult;
-import io.murmur.sidecar.service.Services;
+import io.murmur.sidecar.service.Registrations;
 import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.Telemetry;
@@ -149,7 +149,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     }
 
     /** Starts reporting service health, handler runs and DNS responses. */
-    public void observeApplications(Services services, Handlers handlers, @Nullable DnsServer dns) {
+    public void observeApplications(Registrations services, Handlers handlers, @Nullable DnsServer dns) {
         telemetry.observeApplications(() ->
                 new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
     }

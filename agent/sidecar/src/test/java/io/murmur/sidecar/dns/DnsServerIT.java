@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.ServiceSpec;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.service.Services;
+import io.murmur.sidecar.service.Registrations;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -191,7 +191,7 @@ class DnsServerIT {
 
     @Test
     void theNextResponseReflectsAChange() throws Exception {
-        Services services = sidecar.services();
+        Registrations services = sidecar.registrations();
         services.register(ServiceSpec.read("db", "{port: 1}")).join();
         assertEquals(1, query("db.service.murmur", A).answers());
 

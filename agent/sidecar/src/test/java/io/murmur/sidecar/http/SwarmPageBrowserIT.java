@@ -55,7 +55,7 @@ class SwarmPageBrowserIT {
             browser.await(HEADLINE + " === 'This agent is alone in its swarm'");
 
             browser.await("document.querySelector('#keys tbody button')?.textContent === '<b>bold</b>'");
-            agent.services().updateTags(tags -> tags.with("role", "db")).join();
+            agent.registrations().updateTags(tags -> tags.with("role", "db")).join();
             browser.await("document.querySelector('#members tbody')?.textContent.includes('role=db')");
 
             browser.evaluate("document.getElementById('prefix').focus()");

@@ -87,7 +87,9 @@ class OwnEntryExpiryIT {
         Services services = ada.services();
         Entry first = assertInstanceOf(
                         Outcome.Written.class,
-                        services.register(ServiceSpec.read("web", "{port: 80}")).join())
+                        ada.registrations()
+                                .register(ServiceSpec.read("web", "{port: 80}"))
+                                .join())
                 .entry();
         long endMillis = ada.node().view().ends().expiryMillis(first);
 

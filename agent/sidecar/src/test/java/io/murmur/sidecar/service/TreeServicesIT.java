@@ -84,7 +84,7 @@ class TreeServicesIT {
                 .findFirst()
                 .orElseThrow();
 
-        owner.services().register(ServiceSpec.read("web", "{port: 80}")).get(30, TimeUnit.SECONDS);
+        owner.registrations().register(ServiceSpec.read("web", "{port: 80}")).get(30, TimeUnit.SECONDS);
         await(
                 "the service is found",
                 () -> found(seeker).equals(List.of(owner.node().self().name())));
