@@ -19,6 +19,8 @@ final class Call {
     private static final int ATTEMPTS_MAX = 6;
     /** A candidate that has responded is replaced after this many unanswered polls. */
     private static final int POLLS_MAX = 3;
+    /** A busy receiver is asked again for about a second, which is how long it counts each gather. */
+    private static final int DECLINED_MAX = 5;
     /** The receiver's deadline is earlier by 1/n of the remaining time, so that its answer arrives before ours. */
     private static final int MARGIN_DIVISOR = 8;
 
@@ -34,7 +36,9 @@ final class Call {
 
     private int polls;
     private long dueNanos;
-    private boolean busy;
+    /** How often in a row the receiver was busy. */
+    private int declined;
+
     private boolean failed;
     private final SortedMap<Integer, Bytes> parts = new TreeMap<>();
     private int partCount;
@@ -70,7 +74,7 @@ final class Call {
 
     /** Returns whether the last response was that the receiver is busy. */
     boolean isBusy() {
-        return busy;
+        return declined > 0;
     }
 
     /** Returns the encoded answer, or null while it is incomplete. */
@@ -114,7 +118,7 @@ final class Call {
     private void dismissWorker() {
         worker = null;
         polls = 0;
-        busy = false;
+        declined = 0;
         parts.clear();
         partCount = 0;
     }
@@ -129,7 +133,7 @@ final class Call {
         long interval = context.settings().intervalNanos();
         worker = sender;
         polls = 0;
-        busy = false;
+        declined = response.equals(new GatherMessage.Progress(number, GatherMessage.Stage.BUSY)) ? declined + 1 : 0;
         dueNanos = now + interval;
         if (response instanceof GatherMessage.Part part) {
             if (part.count() != partCount) {
@@ -140,7 +144,7 @@ final class Call {
         } else if (response instanceof GatherMessage.Progress progress) {
             switch (progress.stage()) {
                 case WORKING -> dueNanos = now + 2 * interval;
-                case BUSY -> busy = true;
+                case BUSY -> failed = declined > DECLINED_MAX;
                 case REFUSED -> {
                     dismissWorker();
                     dueNanos = now;

@@ -85,7 +85,8 @@ final class OwnGather<A> {
         } else if (failure == null && Task.canCover(context, Share.SWARM)) {
             task = new Task<>(context, task.query(), task.deadlineNanos());
             task.cover(Share.SWARM, Gather.ANSWER_BYTES);
-            level = 0; // this agent covers its own group, so the task cannot fail} else {
+            level = 0; // this agent covers its own group, so the task cannot fail
+        } else {
             failure = Gathered.Outcome.CUT_OFF;
             level = Math.min(level - 1, tree.top());
             task = new Task<>(context, task.query(), task.deadlineNanos());
