@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.config.text.TextFile;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.http.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -97,6 +98,17 @@ public abstract class ApiCommand implements Callable<Integer> {
             printer.print(document, out());
         }
         return document;
+    }
+
+    /**
+     * Says on standard error that an answer is partial, and why.
+     *
+     * @param coverage null if the agent is of a release that reports none
+     */
+    public void warnIfPartial(@Nullable CoverageDocument coverage) {
+        if (coverage != null && coverage.partial()) {
+            spec.commandLine().getErr().println("murmur: the answer is partial: " + coverage.explanation());
+        }
     }
 
     /** Reads a file to send to the agent unchanged. */
