@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Whom a request asks, and for how long. Calls block, so run them on a virtual thread.
+ * The scope and deadline of a request. Calls block, so run them on a virtual thread.
  *
  * @param group whether to answer for the agent's own group only
  */
