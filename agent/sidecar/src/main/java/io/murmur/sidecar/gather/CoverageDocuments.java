@@ -13,7 +13,7 @@ public final class CoverageDocuments {
     /**
      * The part of the swarm that an answer covers.
      *
-     * @param scope what the answer is about: the {@code swarm}, or this agent's {@code group} on request
+     * @param scope what the answer is about: "swarm", or "group" if only this agent's group was requested
      * @param agents the number of live agents that it covers, whether or not they match the request
      * @param groups the number of groups that it covers; 1 in a flat swarm
      * @param missingGroups a lower bound of the number of groups that are lost or did not respond
