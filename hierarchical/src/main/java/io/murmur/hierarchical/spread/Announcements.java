@@ -26,14 +26,26 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Targets are deterministic. Every announcer of an entry adds the same offsets to its own roster position, so all
  * members receive about the same number of offers, from different peers in each round.
+ *
+ * <p>While updates stream, a round lasts an interval, so that its offers fill their datagrams. A stream also measures
+ * the network: as long as it loses nothing, fewer offers are enough.
  */
 final class Announcements {
+    /** The offers of an entry in a stream without loss. */
+    private static final int LOSSLESS_OFFERS = 2;
+    /** A stream counts as lossless after this many rounds in which neither this agent nor a peer missed an entry. */
+    private static final int LOSSLESS_ROUNDS = 5;
+    /** The most rounds for which an entry of a stream waits for the multicast. It waits for at least one. */
+    private static final int STREAM_DELAY_ROUNDS_MAX = 2;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Supplier<KnownTree> tree;
     private final int timer;
     private final Budget budget;
+    private final UpdateRate rate;
     private List<Announcement> open = List.of();
+    private int losslessRounds;
     private long turn;
     private boolean scheduled;
 
@@ -48,17 +60,31 @@ final class Announcements {
         }
     }
 
+    /** The entries of one time slot in one round, which all have the same recipients. */
+    private record Route(long slot, int round) {
+        long seed(int salt) {
+            return SplitMix64.next(slot + salt) >>> 1;
+        }
+    }
+
     /**
      * Starts empty.
      *
      * @param tree the agent's current view of the tree
      * @param timer the timer kind to schedule
      */
-    Announcements(AgentContext local, SpreadSettings settings, Supplier<KnownTree> tree, Budget budget, int timer) {
+    Announcements(
+            AgentContext local,
+            SpreadSettings settings,
+            Supplier<KnownTree> tree,
+            Budget budget,
+            UpdateRate rate,
+            int timer) {
         this.local = local;
         this.settings = settings;
         this.tree = tree;
         this.budget = budget;
+        this.rate = rate;
         this.timer = timer;
     }
 
@@ -72,16 +98,24 @@ final class Announcements {
     }
 
     /**
-     * Announces an entry.
+     * Announces an entry, unless far too many are open. Other members then offer it.
      *
      * @param delayRounds the number of rounds to wait for the multicast first
      */
     void add(Entry entry, int delayRounds) {
         if (open.isEmpty()) {
             open = new ArrayList<>(1);
+        } else if (open.size() >= 2L * settings.announcedMax()) {
+            return;
         }
-        open.add(new Announcement(entry, delayRounds));
+        int delay = rate.isStreaming() ? Math.clamp(delayRounds, 1, STREAM_DELAY_ROUNDS_MAX) : delayRounds;
+        open.add(new Announcement(entry, delay));
         schedule();
+    }
+
+    /** Records that the multicast missed this agent or a peer. */
+    void onLoss() {
+        losslessRounds = 0;
     }
 
     /** Runs one round. */
@@ -90,15 +124,20 @@ final class Announcements {
             return;
         }
         scheduled = false;
-        open.removeIf(each -> !isCurrent(each.entry));
+        open.removeIf(each -> each.round >= 0 && !isCurrent(each.entry));
         sendRound();
-        open.forEach(each -> each.round++);
-        open.removeIf(each -> each.round >= settings.announcements().size());
+        int rounds = isLossless() ? 1 : settings.announcements().size();
+        open.removeIf(each -> ++each.round >= rounds);
+        losslessRounds = rate.isStreaming() || isLossless() ? Math.min(losslessRounds + 1, LOSSLESS_ROUNDS) : 0;
         if (open.isEmpty()) {
             open = List.of();
         } else {
             schedule();
         }
+    }
+
+    private boolean isLossless() {
+        return losslessRounds == LOSSLESS_ROUNDS;
     }
 
     private boolean isCurrent(Entry entry) {
@@ -108,7 +147,9 @@ final class Announcements {
     private void schedule() {
         if (!scheduled) {
             scheduled = true;
-            local.schedule(settings.announcementNanos(), Timer.token(timer, ++turn));
+            long delayNanos =
+                    rate.isStreaming() ? local.limiter().budget().intervalNanos() : settings.announcementNanos();
+            local.schedule(delayNanos, Timer.token(timer, ++turn));
         }
     }
 
@@ -119,35 +160,37 @@ final class Announcements {
     private void sendRound() {
         Map<Address, List<Entry>> others = new LinkedHashMap<>();
         Map<Address, List<Entry>> peers = new LinkedHashMap<>();
+        Map<Route, List<Entry>> due = new LinkedHashMap<>();
         for (Announcement each : open) {
             if (each.round >= 0) {
-                addOtherGroups(each, others);
-                addPeers(each, peers);
+                due.computeIfAbsent(new Route(TimeSlot.of(each.entry), each.round), _ -> new ArrayList<>())
+                        .add(each.entry);
             }
         }
+        due.forEach((route, entries) -> {
+            addOtherGroups(route, entries, others);
+            addPeers(route, entries, peers);
+        });
         if (!others.isEmpty() || !peers.isEmpty()) {
-            int contacts = offer(others, budget::maySend) + offer(peers, budget::mayOffer);
+            int contacts = offer(others, budget::maySend) + offer(peers, () -> budget.mayOffer(rate.isStreaming()));
             local.observe(new SpreadEvent.Announced(contacts, open.size()));
         }
     }
 
-    /** Adds the group members that are offered an entry in this round. */
-    private void addPeers(Announcement announcement, Map<Address, List<Entry>> offers) {
+    /** Adds the group members that are offered the entries of a route. */
+    private void addPeers(Route route, List<Entry> entries, Map<Address, List<Entry>> offers) {
         Roster roster = local.roster();
         int others = roster.slots() - 1;
-        int contacts = Math.min(settings.announcements().get(announcement.round), others);
-        int before = sum(settings.announcements().subList(0, announcement.round));
-        long seed = seed(announcement.entry, 0);
+        int fanout = settings.announcements().get(route.round);
+        int contacts = Math.min(isLossless() ? Math.min(fanout, LOSSLESS_OFFERS) : fanout, others);
+        int before = sum(settings.announcements().subList(0, route.round));
+        long seed = route.seed(0);
         for (int i = 0; i < contacts; i++) {
             Member peer = peer(roster, seed % others + (long) (before + i) * stride(others));
             if (peer != null) {
-                addOffer(offers, peer.address(), announcement.entry);
+                addOffers(offers, peer.address(), entries);
             }
         }
-    }
-
-    private static long seed(Entry entry, int round) {
-        return SplitMix64.next(TimeSlot.of(entry) + round) >>> 1;
     }
 
     /** Returns the offset between targets, chosen so that no target repeats across rounds. */
@@ -159,23 +202,23 @@ final class Announcements {
         return contacts.stream().mapToInt(Integer::intValue).sum();
     }
 
-    private static void addOffer(Map<Address, List<Entry>> offers, Address to, Entry entry) {
-        offers.computeIfAbsent(to, _ -> new ArrayList<>(1)).add(entry);
+    private static void addOffers(Map<Address, List<Entry>> offers, Address to, List<Entry> entries) {
+        offers.computeIfAbsent(to, _ -> new ArrayList<>()).addAll(entries);
     }
 
     /**
      * If this agent is a node, adds a node of a sibling group at each level. This repairs groups that the multicast
      * missed entirely.
      */
-    private void addOtherGroups(Announcement announcement, Map<Address, List<Entry>> offers) {
+    private void addOtherGroups(Route route, List<Entry> entries, Map<Address, List<Entry>> offers) {
         KnownTree known = tree.get();
-        long seed = seed(announcement.entry, announcement.round);
+        long seed = route.seed(route.round);
         for (int level = 1; level <= known.directories().size(); level++) {
             Directory directory = known.directory(level);
             Descriptor own = known.unit(level - 1);
             Contact other = directory == null || own == null ? null : other(directory, own, seed);
             if (other != null) {
-                addOffer(offers, other.address(), announcement.entry);
+                addOffers(offers, other.address(), entries);
             }
         }
     }
@@ -206,18 +249,21 @@ final class Announcements {
         int contacts = 0;
         for (Map.Entry<Address, List<Entry>> each : offers.entrySet()) {
             if (hasBudget.getAsBoolean()) {
-                offer(each.getKey(), each.getValue());
+                offer(each.getKey(), each.getValue(), hasBudget);
                 contacts++;
             }
         }
         return contacts;
     }
 
-    private void offer(Address to, List<Entry> entries) {
+    private void offer(Address to, List<Entry> entries, BooleanSupplier hasBudget) {
         DatagramWriter datagram = local.open(to);
         for (Entry entry : entries) {
             if (!offer(datagram, entry)) {
                 local.send(to, datagram);
+                if (!hasBudget.getAsBoolean()) {
+                    return;
+                }
                 datagram = local.open(to);
                 offer(datagram, entry);
             }

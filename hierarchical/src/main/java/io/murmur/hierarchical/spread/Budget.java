@@ -44,9 +44,11 @@ final class Budget {
     /**
      * Returns whether another offer may be sent to a member. Many members have the same entry, so a busy agent leaves
      * offers to the others.
+     *
+     * @param streaming whether updates are streaming, so that every agent sends many datagrams
      */
-    boolean mayOffer() {
-        int spare = Math.min(redundant(), BUSY_DATAGRAMS - limiter.datagrams());
+    boolean mayOffer(boolean streaming) {
+        int spare = streaming ? redundant() : Math.min(redundant(), BUSY_DATAGRAMS - limiter.datagrams());
         return spare > Math.min(waiting, limiter.payloadsAvailable());
     }
 

@@ -45,6 +45,7 @@ final class Multicast {
     private final SpreadSettings settings;
     private final Supplier<KnownTree> tree;
     private final Budget budget;
+    private final UpdateRate rate;
     private final int timer;
     private final LinkedHashSet<Long> done = new LinkedHashSet<>();
     private final LinkedHashSet<Awaited> awaited = new LinkedHashSet<>();
@@ -65,17 +66,24 @@ final class Multicast {
      * @param tree the agent's current view of the tree
      * @param timer the timer kind to schedule
      */
-    Multicast(AgentContext local, SpreadSettings settings, Supplier<KnownTree> tree, Budget budget, int timer) {
+    Multicast(
+            AgentContext local,
+            SpreadSettings settings,
+            Supplier<KnownTree> tree,
+            Budget budget,
+            UpdateRate rate,
+            int timer) {
         this.local = local;
         this.settings = settings;
         this.tree = tree;
         this.budget = budget;
+        this.rate = rate;
         this.timer = timer;
     }
 
     /** Returns whether there is capacity for more entries. */
     boolean ready() {
-        return queue == null || queue.size() < settings.waitingMax();
+        return queue == null || !queue.isCongested();
     }
 
     /** Multicasts an entry that this agent wrote. */
@@ -355,7 +363,7 @@ final class Multicast {
 
     private MulticastQueue queue() {
         if (queue == null) {
-            queue = new MulticastQueue(local, settings, budget, numbered);
+            queue = new MulticastQueue(local, settings, budget, rate, numbered);
         }
         return queue;
     }

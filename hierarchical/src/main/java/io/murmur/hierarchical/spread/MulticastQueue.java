@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -25,14 +26,28 @@ import org.jspecify.annotations.Nullable;
  * The multicast's send queue. Batches for the highest level go first, within the budget, and entries with the same
  * target and job share a datagram. A job is retransmitted until acknowledged, first to the same agent and then to other
  * nodes of its group. Timeouts back off exponentially, so that a slow agent does not attract more load.
+ *
+ * <p>While updates stream, a batch lingers until it is full, or for a quarter of an interval (Nagle's algorithm).
  */
 final class MulticastQueue {
+    /** The queue holds this many batches, or the budget of {@link #WAITING_INTERVALS} intervals if that is more. */
     private static final int WAITING_MAX = 1_024;
-    private static final int DEFERRED_ACKS_MAX = 256;
+
+    private static final int WAITING_INTERVALS = 8;
+    /** A batch lingers for at most 1/n of an interval. */
+    private static final int LINGER_DIVISOR = 4;
+    /** The maximum number of peers with deferred acknowledgements. */
+    private static final int DEFERRED_PEERS_MAX = 256;
+    /** The maximum number of deferred acknowledgements per peer, which fit into one datagram. */
+    private static final int DEFERRED_ACKS_MAX = 100;
 
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Budget budget;
+    private final UpdateRate rate;
+    /** The batches that wait for more entries, oldest first. */
+    private final LinkedHashSet<OutgoingBatch> lingering = new LinkedHashSet<>();
+
     private final PriorityQueue<OutgoingBatch> waiting = new PriorityQueue<>();
     /** How many queued batches are relayed to subtrees. */
     private int relayed;
@@ -51,11 +66,12 @@ final class MulticastQueue {
      *
      * @param numbered the sequence number of the last job that this agent sent
      */
-    MulticastQueue(AgentContext local, SpreadSettings settings, Budget budget, int numbered) {
+    MulticastQueue(AgentContext local, SpreadSettings settings, Budget budget, UpdateRate rate, int numbered) {
         this.number = numbered;
         this.local = local;
         this.settings = settings;
         this.budget = budget;
+        this.rate = rate;
         this.unacknowledged = IntStream.range(0, settings.attemptsMax())
                 .mapToObj(attempt -> new LinkedHashMap<Integer, OutgoingBatch>())
                 .toList();
@@ -64,6 +80,7 @@ final class MulticastQueue {
     /** Returns whether there is nothing to send and no acknowledgement is outstanding. */
     boolean isIdle() {
         return waiting.isEmpty()
+                && lingering.isEmpty()
                 && deferredAcks.isEmpty()
                 && unacknowledged.stream().allMatch(Map::isEmpty);
     }
@@ -72,9 +89,13 @@ final class MulticastQueue {
         return number;
     }
 
-    /** Returns the number of queued batches. */
-    int size() {
-        return waiting.size();
+    /** Returns whether so many batches wait for the budget that writes should be rejected. */
+    boolean isCongested() {
+        return waiting.size() >= Math.max(settings.waitingMax(), payloadCapacity());
+    }
+
+    private int payloadCapacity() {
+        return local.limiter().budget().payloadCapacity();
     }
 
     /** Returns whether the last flush left batches queued. */
@@ -87,13 +108,39 @@ final class MulticastQueue {
         OutgoingBatch.Load load = OutgoingBatch.Load.of(entry, hops, local.context(entry));
         OutgoingBatch batch = open.get(target);
         if (batch == null || !batch.add(load)) {
-            if (waiting.size() >= WAITING_MAX) {
-                local.observe(new SpreadEvent.Abandoned(target.to().id(), 1));
-                return;
+            if (batch != null) {
+                release(batch);
             }
-            batch = new OutgoingBatch(target, ++sequence);
-            batch.add(load);
-            open.put(target, batch);
+            batch = start(target, load);
+        }
+        if (batch != null && batch.isFull()) {
+            release(batch);
+        }
+    }
+
+    /** Starts a batch, or returns null if the queue is full. */
+    private @Nullable OutgoingBatch start(OutgoingBatch.Target target, OutgoingBatch.Load load) {
+        if (waiting.size() + lingering.size() >= Math.max(WAITING_MAX, WAITING_INTERVALS * payloadCapacity())) {
+            local.observe(new SpreadEvent.Abandoned(target.to().id(), 1));
+            return null;
+        }
+        OutgoingBatch batch = new OutgoingBatch(target, ++sequence);
+        batch.add(load);
+        open.put(target, batch);
+        if (rate.isStreaming()) {
+            batch.lingersUntilNanos =
+                    local.nowNanos() + local.limiter().budget().intervalNanos() / LINGER_DIVISOR;
+            lingering.add(batch);
+        } else {
+            enqueue(batch);
+            updateBudget();
+        }
+        return batch;
+    }
+
+    /** Queues a batch for sending, if it is lingering. */
+    private void release(OutgoingBatch batch) {
+        if (lingering.remove(batch)) {
             enqueue(batch);
             updateBudget();
         }
@@ -101,14 +148,17 @@ final class MulticastQueue {
 
     /**
      * Acknowledges a job, in the current reply if the budget allows. Otherwise the acknowledgement is deferred and
-     * batched with others for the same peer.
+     * batched with others for the same peer. If too many are deferred it is dropped, and the peer retransmits.
      */
     void acknowledge(SpreadMessage.CarryAck ack, Reply reply) {
         Bytes body = SpreadCodec.write(ack);
         if (budget.mayRespond()) {
             reply.add(new Message.Extension(body));
-        } else if (deferredAcks.size() < DEFERRED_ACKS_MAX) { // if it is dropped, the peer retransmits
-            deferredAcks.computeIfAbsent(reply.to(), _ -> new ArrayList<>(1)).add(body);
+        } else if (deferredAcks.size() < DEFERRED_PEERS_MAX || deferredAcks.containsKey(reply.to())) {
+            List<Bytes> acks = deferredAcks.computeIfAbsent(reply.to(), _ -> new ArrayList<>(1));
+            if (acks.size() < DEFERRED_ACKS_MAX) {
+                acks.add(body);
+            }
         }
     }
 
@@ -117,6 +167,9 @@ final class MulticastQueue {
         long now = local.nowNanos();
         sendDeferredAcks();
         requeueTimedOut(now);
+        while (!lingering.isEmpty() && lingering.getFirst().lingersUntilNanos <= now) {
+            enqueue(lingering.removeFirst());
+        }
         while (maySend(waiting.peek())) {
             OutgoingBatch batch = waiting.remove();
             relayed -= batch.isRelayed() ? 1 : 0;
@@ -228,7 +281,9 @@ final class MulticastQueue {
         if (!waiting.isEmpty() || !deferredAcks.isEmpty()) {
             return budget.restNanos();
         }
-        long delay = Long.MAX_VALUE;
+        long delay = lingering.isEmpty()
+                ? Long.MAX_VALUE
+                : Math.max(0, lingering.getFirst().lingersUntilNanos - local.nowNanos());
         for (LinkedHashMap<Integer, OutgoingBatch> sameBackoff : unacknowledged) {
             if (!sameBackoff.isEmpty()) {
                 long due = dueNanos(sameBackoff.firstEntry().getValue());

@@ -23,6 +23,9 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     /** The job's sequence number, the same for every attempt. */
     int number;
 
+    /** In a stream, the time until which the batch waits for more entries. */
+    long lingersUntilNanos;
+
     int attempts;
     long sentNanos;
 
@@ -34,6 +37,20 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
      * @param carry the job; null for the last hop
      */
     record Target(Contact to, @Nullable Descriptor group, SpreadMessage.@Nullable Carry carry) {
+        /** Omits the group, whose hash covers all of its nodes. */
+        @Override
+        public int hashCode() {
+            return 31 * Long.hashCode(to.id()) + Objects.hashCode(carry);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Target target
+                    && to.equals(target.to)
+                    && Objects.equals(carry, target.carry)
+                    && Objects.equals(group, target.group);
+        }
+
         /** Returns the recipient of an attempt: the preferred one twice, then the group's other nodes in turn. */
         Contact at(int attempt) {
             if (group == null || attempt < 2) {
@@ -105,6 +122,11 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         loads.add(load);
         bytes += needed;
         return true;
+    }
+
+    /** Returns whether another entry of the average size would not fit. */
+    boolean isFull() {
+        return bytes + bytes / loads.size() > CAPACITY_BYTES;
     }
 
     /** Returns whether an entry fits into a datagram with a job. Larger entries are offered instead. */

@@ -15,7 +15,8 @@ import java.util.List;
  * @param attemptsMax the maximum number of transmissions of a job; 1..16
  * @param announcements the fan-out of each round of announcements
  * @param announcementNanos the time between those rounds
- * @param waitingMax the number of queued payloads at which writes are rejected; at least 1
+ * @param waitingMax the number of queued payloads at which writes are rejected, unless one interval can send more; at
+ *     least 1
  * @param announcedMax the number of concurrent announcements at which writes are rejected; at least 1
  * @param directMax in a single group with at most this many peers, a writer pushes to all of them directly and gossip
  *     does the rest
@@ -103,6 +104,6 @@ public record SpreadSettings(
 
     /** Returns the defaults for a local network. */
     public static SpreadSettings lan() {
-        return new SpreadSettings(0, 0, 7, 16, 200 * MILLI, 4, List.of(4, 2), 20 * MILLI, 80, 1_024, 12, BANDWIDTH);
+        return new SpreadSettings(0, 0, 7, 16, 200 * MILLI, 4, List.of(4, 2), 20 * MILLI, 80, 4_096, 12, BANDWIDTH);
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.spread;
 
 import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.hierarchical.wire.SpreadCodec;
@@ -11,9 +12,12 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * tree, and announcements reach the members that it missed. Both share one send limit, and both are created lazily.
  */
 public final class TreeDissemination implements Dissemination {
+    /** The hop count of an entry that arrived by repair or on request. */
+    private static final int HOPS_UNKNOWN = 255;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final long intervalNanos;
@@ -32,6 +39,9 @@ public final class TreeDissemination implements Dissemination {
 
     /** Null while no offer is pending. */
     private @Nullable PendingOffers offered;
+
+    /** Null until the first update. */
+    private @Nullable UpdateRate rate;
 
     /** Null until the first multicast. */
     private @Nullable Multicast multicast;
@@ -67,6 +77,7 @@ public final class TreeDissemination implements Dissemination {
         if (!usesMulticast(entry)) {
             return false;
         }
+        rate().record(relayedBytes(entry));
         multicast().spread(entry);
         announcements().add(entry, roundsToAll());
         return true;
@@ -81,6 +92,11 @@ public final class TreeDissemination implements Dissemination {
     public boolean applied(Entry entry, int hops, DatagramReader datagram) {
         if (!usesMulticast(entry)) {
             return false;
+        }
+        if (hops < HOPS_UNKNOWN) { // catching up says nothing about the swarm's write rate
+            rate().record(relayedBytes(entry));
+        } else if (TimeUnit.MILLISECONDS.toNanos(local.nowMillis() - Version.millis(entry.version())) > travelNanos()) {
+            rate().recordOverdue();
         }
         announcements().add(entry, Math.max(0, roundsToAll() - hops));
         boolean awaited = multicast != null && multicast.arrived(entry, hops);
@@ -97,7 +113,28 @@ public final class TreeDissemination implements Dissemination {
      */
     @Override
     public void offered(Message.Offer offer, Address by, boolean requested) {
+        onLoss();
         offered().add(offer, by, requested);
+    }
+
+    private void onLoss() {
+        if (announcements != null) {
+            announcements.onLoss();
+        }
+    }
+
+    /**
+     * Estimates how many bytes the busiest relay sends for an entry: its share of its group, and one job. In a single
+     * group that relay is the writer, whose own queue applies back-pressure.
+     */
+    private long relayedBytes(Entry entry) {
+        KnownTree known = tree.get();
+        if (known.top() == 0) {
+            return 0;
+        }
+        Directory unit = known.top() == 1 ? known.directory(1) : null;
+        int groups = unit == null ? settings.fanout() : Math.min(settings.fanout(), unit.size());
+        return (long) DatagramWriter.pushBytes(entry) * (groups + Math.ceilDiv(local.peers(), settings.copies()));
     }
 
     /** Handles the multicast timer. */
@@ -124,7 +161,9 @@ public final class TreeDissemination implements Dissemination {
     /** Returns whether there is capacity for another write. */
     @Override
     public boolean acceptsWrites() {
-        return (multicast == null || multicast.ready()) && (announcements == null || announcements.ready());
+        return (multicast == null || multicast.ready())
+                && (announcements == null || announcements.ready())
+                && (rate == null || !rate.isSaturated());
     }
 
     /** Returns how long an entry may take to reach all agents, or 0 if the multicast is not in use. */
@@ -143,6 +182,7 @@ public final class TreeDissemination implements Dissemination {
     /** Queues a requested entry if the budget is exhausted. Returns whether it did. */
     @Override
     public boolean defersEntry(Entry entry, long requester, Address at) {
+        onLoss();
         if (local.group() == 0 || budget.mayServeEntry()) {
             return false;
         }
@@ -150,10 +190,13 @@ public final class TreeDissemination implements Dissemination {
         return true;
     }
 
-    /** Returns whether any entry is being announced. */
+    /**
+     * Returns whether any entry is being announced. A stream may never end, so an agent that is behind it must not put
+     * every root mismatch down to entries in flight.
+     */
     @Override
     public boolean isSpreading() {
-        return announcements != null;
+        return announcements != null && !rate().isBehindStream();
     }
 
     /** Returns whether an entry is multicast: along a tree, or within a group too large for direct push. */
@@ -171,6 +214,13 @@ public final class TreeDissemination implements Dissemination {
         return top == 0 ? 2 : top + 3;
     }
 
+    private UpdateRate rate() {
+        if (rate == null) {
+            rate = new UpdateRate(local);
+        }
+        return rate;
+    }
+
     private PendingOffers offered() {
         if (offered == null) {
             offered = new PendingOffers(local, intervalNanos / 2, TimerKinds.OFFERS);
@@ -180,14 +230,14 @@ public final class TreeDissemination implements Dissemination {
 
     private Announcements announcements() {
         if (announcements == null) {
-            announcements = new Announcements(local, settings, tree, budget, TimerKinds.ANNOUNCEMENTS);
+            announcements = new Announcements(local, settings, tree, budget, rate(), TimerKinds.ANNOUNCEMENTS);
         }
         return announcements;
     }
 
     private Multicast multicast() {
         if (multicast == null) {
-            multicast = new Multicast(local, settings, tree, budget, TimerKinds.MULTICAST);
+            multicast = new Multicast(local, settings, tree, budget, rate(), TimerKinds.MULTICAST);
         }
         return multicast;
     }

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.spread;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.roster.Address;
@@ -30,7 +31,12 @@ class AnnouncementsTest {
         for (int index = 0; index < MEMBERS; index++) {
             MulticastFixture stage = new MulticastFixture(index, MEMBERS);
             Announcements announcements = new Announcements(
-                    stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, MulticastFixture.TIMER);
+                    stage.local,
+                    stage.settings,
+                    () -> KnownTree.NONE,
+                    stage.budget,
+                    stage.rate,
+                    MulticastFixture.TIMER);
             announcements.add(stage.hold(stage.entry("one", 0)), 1);
             if (others && index % 3 == 0) {
                 announcements.add(stage.hold(stage.entry("late", 1_000)), 1);
@@ -63,10 +69,38 @@ class AnnouncementsTest {
     }
 
     @Test
+    void aStreamIsOfferedToFewerMembersUntilAnEntryIsMissed() {
+        MulticastFixture stage = new MulticastFixture(0, MEMBERS);
+        Announcements announcements = new Announcements(
+                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, stage.rate, MulticastFixture.TIMER);
+        Map<Long, Integer> intervals = new HashMap<>();
+        int[] offers = new int[20];
+        for (int interval = 0; interval < offers.length; interval++) {
+            for (int i = 0; i < 10; i++) {
+                Entry entry = stage.hold(stage.entry(interval + "-" + i, 0));
+                intervals.put(entry.key().prefix(), interval);
+                stage.rate.record(0);
+                announcements.add(entry, 1);
+            }
+            if (interval == 14) {
+                announcements.onLoss();
+            }
+            stage.run(MulticastFixture.INTERVAL_NANOS, announcements::fire);
+            List<RecordingHost.Sent> sent = stage.host.takeSent();
+            assertTrue(interval < 2 || sent.size() <= 6, sent.size() + " datagrams in interval " + interval);
+            sent.forEach(each -> each.messages()
+                    .forEach(offer -> offers[intervals.getOrDefault(((Message.Offer) offer).key(), -1)]++));
+        }
+        assertEquals(10 * 6, offers[1], "at first");
+        assertEquals(10 * 2, offers[9], "without loss");
+        assertEquals(10 * 6, offers[14], "after a loss");
+    }
+
+    @Test
     void aSupersededEntryIsNotAnnounced() {
         MulticastFixture stage = new MulticastFixture(0, MEMBERS);
         Announcements announcements = new Announcements(
-                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, MulticastFixture.TIMER);
+                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, stage.rate, MulticastFixture.TIMER);
         announcements.add(stage.hold(stage.entry("one", 0)), 1);
         stage.hold(stage.entry("one", 1));
         stage.run(Swarm.SECOND, announcements::fire);
@@ -77,7 +111,7 @@ class AnnouncementsTest {
     void offersStopAtHalfOfTheSendLimit() {
         MulticastFixture stage = new MulticastFixture(0, MEMBERS);
         Announcements announcements = new Announcements(
-                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, MulticastFixture.TIMER);
+                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, stage.rate, MulticastFixture.TIMER);
         announcements.add(stage.hold(stage.entry("one", 0)), 0);
         for (int i = 0; i < stage.local.limiter().regularMax() / 2 - 1; i++) {
             stage.local.send(Swarm.address(1), new Message.Nack(i));

@@ -39,6 +39,7 @@ final class MulticastFixture {
     final SpreadSettings settings = SpreadSettings.lan().withBounds(1 << 20, 20, 32);
     final AgentContext local;
     final Budget budget;
+    final UpdateRate rate;
     private final Toolkit tools = Tools.plain(entry -> true);
     private final TreeMap<Long, Long> due = new TreeMap<>();
     private long nowNanos = BEGINNING_NANOS;
@@ -57,6 +58,7 @@ final class MulticastFixture {
                 new HybridClock(0, 10_000));
         local.now(nowNanos);
         budget = new Budget(local);
+        rate = new UpdateRate(local);
     }
 
     static Contact contact(int index) {

@@ -40,6 +40,7 @@ class MulticastTest {
             stage.settings,
             () -> new KnownTree(List.of(group, unit, MulticastFixture.group(3, 2, 300, 4)), List.of()),
             stage.budget,
+            stage.rate,
             MulticastFixture.TIMER);
 
     private List<RecordingHost.Sent> run(long millis) {
@@ -166,6 +167,53 @@ class MulticastTest {
                     .forEach(acks::add));
         }
         assertEquals(100, acks.stream().distinct().count());
+    }
+
+    @Test
+    void defersAtMostOneDatagramOfAcksForAPeer() {
+        int regular = stage.local.limiter().regularMax();
+        for (int i = 0; i < 1_000; i++) {
+            hear(400, new SpreadMessage.Carry(i, new Job(0, MEMBERS, 1), 0, 0));
+        }
+        assertEquals(
+                regular + 100,
+                run(2_000).stream().flatMap(MulticastFixture::decoded).count());
+    }
+
+    private void stream() {
+        for (int i = 0; i < 32; i++) {
+            stage.rate.record(0);
+        }
+    }
+
+    private static long pushes(List<RecordingHost.Sent> sent) {
+        return sent.stream()
+                .flatMap(each -> each.messages().stream())
+                .filter(Message.Push.class::isInstance)
+                .count();
+    }
+
+    @Test
+    void inAStreamEntriesWaitAQuarterOfAnIntervalToShareADatagram() {
+        stream();
+        for (int i = 0; i < 4; i++) {
+            hear(new Job(0, 1, NODES), stage.entry("key-" + i, 0));
+            assertEquals(0, pushes(run(12)));
+        }
+        List<RecordingHost.Sent> sent = run(3);
+        assertEquals(places(1).size(), sent.size());
+        assertEquals(4L * sent.size(), pushes(sent));
+    }
+
+    @Test
+    void aFullBatchDoesNotWait() {
+        stream();
+        for (int i = 0; i < 30; i++) {
+            multicast.postpone(stage.hold(stage.entry("key-" + i, 0)), 1, Swarm.address(1));
+        }
+        long full = pushes(run(1));
+        assertTrue(full > 20 && full < 30, full + " entries");
+        assertEquals(30 - full, pushes(run(50)));
     }
 
     @Test

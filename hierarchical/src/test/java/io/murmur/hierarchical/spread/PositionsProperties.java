@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -24,7 +25,7 @@ class PositionsProperties {
             @ForAll @IntRange(min = 1, max = 128) int groups,
             @ForAll @IntRange(min = 1, max = 3) int level,
             @ForAll @IntRange(max = 100_000) int millis) {
-        Positions positions = positions(groups, level, millis);
+        Positions positions = positions(groups, level, millis, SpreadSettings.lan());
         Map<Long, Set<Integer>> copies = new TreeMap<>();
         Map<Long, Set<Long>> nodes = new TreeMap<>();
         for (int position = 0; position < positions.count(); position++) {
@@ -42,12 +43,22 @@ class PositionsProperties {
         }
     }
 
-    private static Positions positions(int groups, int level, int millis) {
+    /** Release 0.2 derives the positions from its default of 20 payloads, or from the configured number. */
+    @Example
+    void aLargeUnitHasTheSamePositionsAsInRelease02() {
+        SpreadSettings lan = SpreadSettings.lan();
+        assertEquals(320, positions(100, 2, 0, lan).count());
+        assertEquals(320, positions(100, 2, 0, lan.withBounds(1 << 30, 0, 0)).count());
+        assertEquals(
+                400, positions(100, 2, 0, lan.withBounds(1 << 20, 100, 160)).count());
+    }
+
+    private static Positions positions(int groups, int level, int millis, SpreadSettings settings) {
         List<Descriptor> all = new ArrayList<>();
         for (int i = 0; i < groups; i++) {
             all.add(MulticastFixture.group(i + 1, level - 1, i * NODES, NODES));
         }
         MulticastFixture stage = new MulticastFixture(0, 2);
-        return new Positions(Directory.of(1, level, all), stage.settings, stage.entry("key", millis));
+        return new Positions(Directory.of(1, level, all), settings, stage.entry("key", millis));
     }
 }

@@ -47,6 +47,7 @@ public final class ScenarioReader {
             "tree-leaders-crash-30",
             "tree-long-values",
             "tree-sustained",
+            "tree-many-writes",
             "tree-zone-cut",
             "tree-grows",
             "tree-grows-deep",

@@ -1,0 +1,73 @@
+package io.murmur.hierarchical.spread;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.SendBudget;
+
+/**
+ * Estimates the swarm's write rate. Every agent receives every update, so each can tell by itself whether updates are
+ * streaming, and whether the relays can carry more. Both estimates are leaky buckets, stored as the time at which they
+ * are empty.
+ */
+final class UpdateRate {
+    /** The updates per interval that are still sent one by one. Also the burst that starts a stream. */
+    private static final int SINGLE_MAX = 8;
+    /** A stream ends at most this many intervals after its last update. */
+    private static final int MEMORY_INTERVALS = 3;
+    /** The relays' estimated backlog at which writes are rejected, in intervals. */
+    private static final int BACKLOG_INTERVALS = 3;
+    /** An agent counts as behind for this many intervals after an overdue update, in which a probe compares roots. */
+    private static final int BEHIND_INTERVALS = 10;
+    /** The bytes on the wire for each byte of an entry, with the headers of its share of a datagram. */
+    private static final double WIRE_FACTOR = 1.25;
+
+    private final AgentContext local;
+    private long updatesUntilNanos = Long.MIN_VALUE;
+    private long backlogUntilNanos = Long.MIN_VALUE;
+    private long behindUntilNanos = Long.MIN_VALUE;
+
+    UpdateRate(AgentContext local) {
+        this.local = local;
+    }
+
+    /**
+     * Records an update.
+     *
+     * @param relayedBytes how many bytes of entries the busiest relay sends for it
+     */
+    void record(long relayedBytes) {
+        SendBudget budget = local.limiter().budget();
+        long interval = budget.intervalNanos();
+        updatesUntilNanos = filled(updatesUntilNanos, interval / SINGLE_MAX, (1 + MEMORY_INTERVALS) * interval);
+        long sendingNanos = (long) (WIRE_FACTOR * relayedBytes / budget.payloadBytesMax() * interval);
+        backlogUntilNanos = filled(backlogUntilNanos, sendingNanos, 2 * BACKLOG_INTERVALS * interval);
+    }
+
+    private long filled(long untilNanos, long addedNanos, long maxNanos) {
+        long now = local.nowNanos();
+        return Math.min(Math.max(untilNanos, now) + addedNanos, now + maxNanos);
+    }
+
+    /** Returns whether updates are so frequent that waiting for the next ones saves many datagrams. */
+    boolean isStreaming() {
+        return updatesUntilNanos > local.nowNanos() + intervalNanos();
+    }
+
+    /** Records that repair delivered an update that the multicast should have delivered long ago. */
+    void recordOverdue() {
+        behindUntilNanos = local.nowNanos() + BEHIND_INTERVALS * intervalNanos();
+    }
+
+    /** Returns whether this agent probably lacks more updates than those that are in flight in a stream. */
+    boolean isBehindStream() {
+        return behindUntilNanos > local.nowNanos() && isStreaming();
+    }
+
+    /** Returns whether the relays are sending as much as their bandwidth allows. */
+    boolean isSaturated() {
+        return backlogUntilNanos > local.nowNanos() + BACKLOG_INTERVALS * intervalNanos();
+    }
+
+    private long intervalNanos() {
+        return local.limiter().budget().intervalNanos();
+    }
+}
