@@ -23,6 +23,9 @@ public final class TimerKinds {
     /** The retries and deadlines of gathers. */
     public static final int GATHER = Timer.EXTENSION + 22;
 
+    /** The timers of a switch from a flat swarm to a tree. */
+    public static final int BRIDGE = Timer.EXTENSION + 29;
+
     /** The voters' periodic tick while a question is open. */
     public static final int DECISIONS = Timer.EXTENSION + 32;
     /** A timeout within an agreement round. */

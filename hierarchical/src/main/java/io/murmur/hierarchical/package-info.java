@@ -12,6 +12,7 @@
  * <li>{@code group}: an agent's memberships; the settings and events of the tree.
  * <li>{@code join}: joining a group, and moving between groups.
  * <li>{@code legacy}: detection of agents of older releases.
+ * <li>{@code bridge}: the switch of a running flat swarm to a tree.
  * <li>{@code report}: reports to leaders, directory synchronisation and aggregation.
  * <li>{@code reshape}: splitting and merging groups and trees.
  * <li>{@code facts}: the tags, services, load and keys that agents publish.

@@ -28,6 +28,7 @@ class ArchitectureTest {
             "group",
             "join",
             "legacy",
+            "bridge",
             "report",
             "reshape",
             "facts",

@@ -1,52 +1,108 @@
 package io.murmur.hierarchical.agent;
 
+import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.bridge.FlatSide;
+import io.murmur.hierarchical.group.FormationSettings;
+import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The protocol extension for a flat swarm with voting. Forwards every input to {@link Decisions}. */
-public final class FlatSwarm implements Extension, Decider {
-    private final Decisions decisions;
+/** The protocol extension for a flat swarm: voting, and the agent's part in a switch to a tree. */
+public final class FlatSwarm implements Extension, LegacyAware, Decider {
+    private final FlatSide side;
+    private final @Nullable Decisions decisions;
 
-    public FlatSwarm(Decisions decisions) {
+    /**
+     * Creates the extension.
+     *
+     * @param tree the settings of the tree that the swarm may become
+     * @param decisions null if the agent takes no part in decisions
+     */
+    public FlatSwarm(AgentContext local, FormationSettings tree, @Nullable Decisions decisions) {
+        this.side = new FlatSide(local, tree);
         this.decisions = decisions;
     }
 
     @Override
-    public Decisions decisions() {
+    public @Nullable Decisions decisions() {
         return decisions;
     }
 
     @Override
+    public List<LegacyEvidence> legacyEvidence() {
+        LegacyEvidence evidence = side.evidence();
+        return evidence == null ? List.of() : List.of(evidence);
+    }
+
+    @Override
     public void start() {
-        decisions.start();
+        side.start();
+        if (decisions != null) {
+            decisions.start();
+        }
+    }
+
+    /** A flat agent takes no part in elections, so it must not enter a group of the tree. */
+    @Override
+    public boolean mayEnter(long group) {
+        return group == 0;
+    }
+
+    @Override
+    public void receivedFromOtherGroup(DatagramReader datagram, Reply reply) {
+        side.onTreeDatagram(datagram, reply.to());
+    }
+
+    /** During a switch, the tree may have groups that this agent cannot see. */
+    @Override
+    public boolean allGroupsReachable() {
+        return !hasLegacyAgents();
     }
 
     @Override
     public void onEntryApplied(Entry entry) {
-        decisions.onEntry(entry);
+        side.onEntryApplied(entry);
+        if (decisions != null) {
+            decisions.onEntry(entry);
+        }
     }
 
     @Override
     public void dropped(Entry entry) {
-        decisions.onDropped(entry);
+        if (decisions != null) {
+            decisions.onDropped(entry);
+        }
     }
 
     @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        decisions.receive(body, datagram.sender(), reply);
+        if (decisions != null && body.first() == Family.DECISION) {
+            decisions.receive(body, datagram.sender(), reply);
+        }
     }
 
     @Override
     public void fire(long token) {
-        decisions.fire(token);
+        if (Timer.kind(token) == TimerKinds.BRIDGE) {
+            side.fire();
+        } else if (decisions != null) {
+            decisions.fire(token);
+        }
     }
 
     @Override
     public void settle() {
-        decisions.settle();
+        if (decisions != null) {
+            decisions.settle();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.bridge.FlatBridge;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.facts.FactIndex;
@@ -29,6 +30,7 @@ import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
@@ -41,10 +43,12 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
-public final class Hierarchy implements Extension, Decider {
+public final class Hierarchy implements Extension, LegacyAware, Decider {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
@@ -57,6 +61,8 @@ public final class Hierarchy implements Extension, Decider {
     private @Nullable Gather gather;
     /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
     private @Nullable Startup startup;
+    /** Null if the swarm cannot have flat agents. */
+    private @Nullable FlatBridge bridge;
 
     /**
      * Creates the extension for an agent that does not vote.
@@ -142,9 +148,10 @@ public final class Hierarchy implements Extension, Decider {
         return groups.led(nowNanos);
     }
 
-    /** Returns whether the swarm has an agent that looks for tags and services under scope {@code swarm}. */
-    public boolean hasLegacyAgents() {
-        return !legacyEvidence().isEmpty();
+    /** Lets the agent share its swarm with flat agents that have these settings. Must precede the start. */
+    public Hierarchy bridging(Settings flat) {
+        bridge = new FlatBridge(local, flat, settings.formation(), groups, moves);
+        return this;
     }
 
     /** Returns whether this agent's group has a member of release 0.1 or 0.2. */
@@ -152,10 +159,13 @@ public final class Hierarchy implements Extension, Decider {
         return treeProtocol.legacy().hasLegacyMembers();
     }
 
-    /** Returns the evidence for {@link #hasLegacyAgents}, at most one of each kind. */
+    @Override
     public List<LegacyEvidence> legacyEvidence() {
         LegacyEvidence old = treeProtocol.legacy().evidence();
-        return old == null ? List.of() : List.of(old);
+        LegacyEvidence flat = bridge == null ? null : bridge.evidence();
+        return old == null && flat == null
+                ? List.of()
+                : Stream.concat(Stream.ofNullable(old), Stream.ofNullable(flat)).toList();
     }
 
     /** Returns the hard state of the agent's elections by group, as a reliable store would hold it. */
@@ -207,6 +217,7 @@ public final class Hierarchy implements Extension, Decider {
             decisions.start();
         }
         treeProtocol.legacy().start();
+        bridged(FlatBridge::start);
         Descriptor group = tree().unit(0);
         if (group == null) {
             startup = new Startup(local, settings, groups, moves);
@@ -219,11 +230,30 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     @Override
+    public boolean mayEnter(long group) {
+        return group != 0;
+    }
+
+    @Override
     public boolean entersGroup(long group) {
-        if (group != 0) { // a flat swarm has no group to enter
-            groups.join(group, Configuration.NONE);
-        }
+        groups.join(group, Configuration.NONE);
         return true;
+    }
+
+    @Override
+    public boolean intercepts(DatagramReader datagram, Address from) {
+        return bridge != null && bridge.receive(datagram, from);
+    }
+
+    @Override
+    public boolean followsWatermarkOf(long group) {
+        return bridge != null && startup != null && bridge.followsWatermarkOf(group);
+    }
+
+    private void bridged(Consumer<FlatBridge> action) {
+        if (bridge != null) {
+            action.accept(bridge);
+        }
     }
 
     @Override
@@ -300,6 +330,7 @@ public final class Hierarchy implements Extension, Decider {
         boolean seeks = local.group() == 0;
         if (seeks) {
             moves.finder().seek(seed);
+            bridged(flat -> flat.probe(seed));
         }
         return seeks;
     }
@@ -332,6 +363,7 @@ public final class Hierarchy implements Extension, Decider {
         switch (kind) {
             case TimerKinds.MULTICAST -> dissemination.spread(Timer.turn(token));
             case TimerKinds.ANNOUNCEMENTS -> dissemination.announce(Timer.turn(token));
+            case TimerKinds.BRIDGE -> bridged(flat -> flat.fire(Timer.turn(token)));
             case TimerKinds.TICK -> tick();
             case TimerKinds.GATHER -> gather().fire();
             case TimerKinds.ORDERS -> treeProtocol.flushOrders();
@@ -358,6 +390,9 @@ public final class Hierarchy implements Extension, Decider {
     public void onEntryApplied(Entry entry) {
         facts.onEntry(entry);
         treeProtocol.legacy().onEntryApplied(entry);
+        if (bridge != null) {
+            bridge.onEntryApplied(entry);
+        }
         if (decisions != null) {
             decisions.onEntry(entry);
         }
@@ -372,6 +407,7 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public void settle() {
+        bridged(FlatBridge::settle);
         if (gather != null) {
             gather.advance();
             gather = gather.isIdle() ? null : gather;
@@ -383,6 +419,9 @@ public final class Hierarchy implements Extension, Decider {
 
     /** Runs once per report interval. */
     private void tick() {
+        if (bridge != null) {
+            bridge.tick(startup);
+        }
         if (startup != null && startup.tick()) {
             startup = null;
         }
@@ -403,11 +442,12 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public boolean allGroupsReachable() {
-        return treeProtocol.isWhole();
+        return treeProtocol.isWhole() && (bridge == null || !bridge.isSwitching());
     }
 
     @Override
     public void leave() {
+        bridged(FlatBridge::leave);
         for (int level = groups.highest(); level >= 0; level--) {
             LocalGroup membership = groups.at(level);
             if (membership != null) {

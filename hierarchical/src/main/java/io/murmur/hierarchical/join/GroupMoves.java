@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,9 @@ public final class GroupMoves {
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private List<Address> seeds = List.of();
+    /** Agents of a tree that the flat swarm has introduced. They serve as further seeds. */
+    private List<Address> introduced = List.of();
+
     private boolean seedRequired;
     /** Whether the group has been leaderless for so long that the agent joins the first other group to respond. */
     private boolean orphaned;
@@ -76,7 +80,14 @@ public final class GroupMoves {
 
     /** Returns the seeds' current addresses. */
     public List<Address> seeds() {
-        return seeds;
+        return introduced.isEmpty()
+                ? seeds
+                : Stream.concat(seeds.stream(), introduced.stream()).toList();
+    }
+
+    /** Replaces the addresses that serve as seeds besides the configured ones. */
+    public void introduce(List<Address> agents) {
+        introduced = agents;
     }
 
     /**
@@ -190,7 +201,7 @@ public final class GroupMoves {
 
     /** Joins the responder's group if this agent is orphaned. Returns whether it did. */
     public boolean joinIfOrphaned(DatagramReader datagram) {
-        if (!orphaned || !listsMembers(datagram)) {
+        if (!orphaned || datagram.group() == 0 || !listsMembers(datagram)) { // a flat agent has no group to offer
             return false;
         }
         orphaned = false;

@@ -95,6 +95,18 @@ public final class Startup {
         sinceNanos = local.nowNanos();
     }
 
+    /**
+     * Records that a flat swarm has responded. Its agents have no group to offer.
+     *
+     * @param mayFound whether to found the first group, as if other agents were waiting for it; otherwise waits
+     */
+    public void onFlatSwarm(boolean mayFound) {
+        contacted = mayFound;
+        if (!mayFound) {
+            sinceNanos = local.nowNanos();
+        }
+    }
+
     /** Returns whether to keep others from joining the resumed group, which may have been dissolved. */
     public boolean hidesGroup() {
         return resumes && isLeaderlessFor(1);

@@ -37,6 +37,8 @@ public final class Marker {
     private @Nullable Entry latest;
     /** The legacy agent that this agent is in contact with, or 0. */
     private long witnessed;
+
+    private long witnessedMillis;
     /** The number of consecutive report intervals in which this agent was a witness and there was no marker. */
     private int unmarked;
 
@@ -84,6 +86,7 @@ public final class Marker {
      */
     public void tick(long agent, int height) {
         witnessed = agent;
+        witnessedMillis = local.nowMillis();
         unmarked = agent == 0 || isValid() ? 0 : unmarked + 1;
         if (agent != 0) {
             double exponent = unmarked > 0
@@ -106,11 +109,16 @@ public final class Marker {
     /** Returns the evidence, or null if there is none. */
     public @Nullable LegacyEvidence evidence() {
         if (witnessed != 0) {
-            return new LegacyEvidence(kind, local.id(), witnessed, local.nowMillis());
+            return new LegacyEvidence(kind, local.id(), witnessed, witnessedMillis);
         }
         return latest != null && isValid()
                 ? new LegacyEvidence(kind, latest.owner(), 0, Version.millis(latest.version()))
                 : null;
+    }
+
+    /** Returns the witness that wrote the marker, or 0 if there is no valid one. */
+    public long writer() {
+        return latest != null && isValid() ? latest.owner() : 0;
     }
 
     private boolean isValid() {

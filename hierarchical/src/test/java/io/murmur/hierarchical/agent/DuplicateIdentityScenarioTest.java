@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.testing.MemoryStore;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Lifecycle;
@@ -20,9 +18,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Swarm;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,48 +33,6 @@ class DuplicateIdentityScenarioTest {
     private static final int COPY = 5;
 
     private final List<MemoryStore> stores = new ArrayList<>();
-
-    /** The election state in an agent's data directory. */
-    private static final class MemoryStore implements ElectionStore {
-        private final Map<Long, HardState> elections = new LinkedHashMap<>();
-        private long group;
-
-        MemoryStore copy() {
-            MemoryStore copy = new MemoryStore();
-            copy.elections.putAll(elections);
-            copy.group = group;
-            return copy;
-        }
-
-        @Override
-        public HardState load(long of, Configuration founding) {
-            return elections.computeIfAbsent(of, fresh -> HardState.fresh(founding));
-        }
-
-        @Override
-        public boolean persist(long of, long term, long vote) {
-            HardState before = load(of, Configuration.NONE);
-            elections.put(of, new HardState(term, vote, before.configuration(), before.abstains()));
-            return true;
-        }
-
-        @Override
-        public boolean persist(long of, Configuration configuration) {
-            HardState before = load(of, Configuration.NONE);
-            elections.put(of, new HardState(before.term(), before.vote(), configuration, before.abstains()));
-            return true;
-        }
-
-        @Override
-        public long group() {
-            return group;
-        }
-
-        @Override
-        public void group(long next) {
-            group = next;
-        }
-    }
 
     private void store(Swarm swarm, MemoryStore store) {
         stores.add(store);

@@ -220,7 +220,7 @@ final class DecidingSwarm {
         Disk disk = disks.computeIfAbsent(local.id(), _ -> new Disk());
         Decisions decisions = new Decisions(local, settings, own, signatures(), authority, disk);
         return groupMax == 0
-                ? new FlatSwarm(decisions)
+                ? new FlatSwarm(local, FormationSettings.lan(), decisions)
                 : new Hierarchy(
                         local, grouped(), KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, decisions);
     }

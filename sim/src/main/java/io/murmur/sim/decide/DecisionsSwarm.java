@@ -3,6 +3,7 @@ package io.murmur.sim.decide;
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
@@ -102,7 +103,7 @@ final class DecisionsSwarm {
                 local, plan.settings(), signatures.of(index), signatures::verify, IdealSignatures.key(AUTHORITY), disk);
         HierarchySettings tree = plan.tree();
         return tree == null
-                ? new FlatSwarm(decisions)
+                ? new FlatSwarm(local, FormationSettings.lan(), decisions)
                 : new Hierarchy(local, tree, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, decisions);
     }
 

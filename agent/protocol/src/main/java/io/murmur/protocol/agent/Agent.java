@@ -129,7 +129,7 @@ public final class Agent {
                 local.clockSkew().onTimestamp(datagram.sender(), sentMillis);
                 writes.repairVersions();
             }
-            if (isJoinResponse(datagram)) {
+            if (isJoinResponse(datagram) && extension.mayEnter(datagram.group())) {
                 join(datagram.group());
             }
             handler.handle(datagram, from);

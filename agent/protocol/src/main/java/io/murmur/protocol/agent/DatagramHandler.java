@@ -29,6 +29,9 @@ final class DatagramHandler {
      * response reflects the merged state.
      */
     void handle(DatagramReader datagram, Address from) {
+        if (extension.intercepts(datagram, from)) {
+            return;
+        }
         boolean own = isOfOwnGroup(datagram);
         Reply reply = local.tools().reply().reset(local, from, own ? datagram.reach() : Scope.SWARM);
         if (!own) {

@@ -319,6 +319,7 @@ public final class Gossip {
     public void onSame(Message.Same message, Reply reply, DatagramReader header) {
         if (close(message.exchange(), header.sender(), Agreement.SAME)) {
             compared(true, header.sender(), reply.reach());
+            watermarks.onSame(header, reply.reach());
         }
     }
 

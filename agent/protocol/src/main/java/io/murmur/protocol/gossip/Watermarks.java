@@ -74,9 +74,10 @@ final class Watermarks implements KeyExpirer.Completeness {
      * discarded.
      */
     long forRepair(DatagramReader header, Scope reach) {
-        return reach == Scope.GROUP || (settled() && extension.allGroupsReachable())
-                ? observe(header)
-                : forMerge(header, reach);
+        boolean follows = reach == Scope.GROUP
+                || (settled() && extension.allGroupsReachable())
+                || extension.followsWatermarkOf(header.group());
+        return follows ? observe(header) : forMerge(header, reach);
     }
 
     private long observe(DatagramReader header) {
@@ -126,6 +127,13 @@ final class Watermarks implements KeyExpirer.Completeness {
         long theirs = forRepair(header, reach);
         if (theirs > state.watermark() && header.rootIs(rootUnder(theirs, reach))) {
             local.state(state.adopt(theirs));
+        }
+    }
+
+    /** Handles matching roots. A swarm root includes no watermark, so there may still be one to adopt. */
+    void onSame(DatagramReader header, Scope reach) {
+        if (reach == Scope.SWARM && extension.followsWatermarkOf(header.group())) {
+            adopt(header, reach);
         }
     }
 

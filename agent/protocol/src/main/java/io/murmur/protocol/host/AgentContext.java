@@ -34,6 +34,9 @@ public final class AgentContext {
     private long nowNanos;
     private Lifecycle lifecycle = Lifecycle.NEW;
 
+    /** Null unless this agent of a tree knows the members of a flat swarm. */
+    private @Nullable Roster flatRoster;
+
     /** Null while no action is queued. */
     private @Nullable PendingActions pending;
 
@@ -119,6 +122,15 @@ public final class AgentContext {
 
     public Roster roster() {
         return roster;
+    }
+
+    /** Returns the members of the flat swarm that is becoming this agent's tree, or null. */
+    public @Nullable Roster flatRoster() {
+        return flatRoster;
+    }
+
+    public void flatRoster(@Nullable Roster members) {
+        flatRoster = members;
     }
 
     /** Applies a claim to the roster. */

@@ -46,6 +46,11 @@ public interface Extension {
      */
     default void dropped(Entry entry) {}
 
+    /** Called for every datagram before the agent handles it. Returns true if nothing in it is left to handle. */
+    default boolean intercepts(DatagramReader datagram, Address from) {
+        return false;
+    }
+
     /** Called for a datagram from another group, before any of its messages are handled. */
     default void receivedFromOtherGroup(DatagramReader datagram, Reply reply) {}
 
@@ -71,6 +76,11 @@ public interface Extension {
         return false;
     }
 
+    /** Returns whether the agent may enter a group that responds to its join, or 0 for a flat swarm. */
+    default boolean mayEnter(long group) {
+        return true;
+    }
+
     /**
      * Enters the group that responded to a join. Returns false to let the agent do so.
      *
@@ -86,6 +96,11 @@ public interface Extension {
      */
     default boolean allGroupsReachable() {
         return true;
+    }
+
+    /** Returns whether the agent follows another group's higher watermark as it would that of its own. */
+    default boolean followsWatermarkOf(long group) {
+        return false;
     }
 
     /** Returns whether this protocol forms groups, so that most agents share only the swarm-scoped entries. */

@@ -52,6 +52,7 @@ public final class Swarm {
             new PriorityQueue<>(Comparator.comparingLong(Occurrence::atNanos).thenComparingLong(Occurrence::order));
     private final Map<Integer, Long> clocks = new HashMap<>();
     private boolean timestamps;
+    private Rewrite rewrite = (_, _, bytes) -> bytes;
     private Extension.@Nullable Factory extension;
     private long nowNanos = START_NANOS;
     private long order;
@@ -60,6 +61,12 @@ public final class Swarm {
     private record Node(Agent agent, AgentContext local, RecordingHost host, Address source, int life, boolean runs) {}
 
     private record Occurrence(long atNanos, long order, int node, int life, Consumer<Agent> what) {}
+
+    /** Changes datagrams on their way. */
+    @FunctionalInterface
+    public interface Rewrite {
+        Bytes of(int from, int to, Bytes datagram);
+    }
 
     public Swarm(Settings settings, long seed) {
         this.settings = settings;
@@ -221,6 +228,10 @@ public final class Swarm {
         act(index, agent -> agent.start(nowNanos, SeedList.of(where)));
     }
 
+    public void rewriting(Rewrite next) {
+        rewrite = next;
+    }
+
     /** Makes every datagram carry its sender's wall clock from now on. */
     public void sendTimestamps() {
         timestamps = true;
@@ -280,7 +291,7 @@ public final class Swarm {
             history.sent(nowNanos, index, sent);
             Integer to = indexByAddress.get(sent.to());
             if (to != null) {
-                carry(index, to, sent.bytes());
+                carry(index, to, rewrite.of(index, to, sent.bytes()));
             }
         }
         node.host.takeEvents().forEach(event -> history.observed(nowNanos, index, event));

@@ -29,7 +29,9 @@ public enum Trouble {
     /** The audit log cannot be written. */
     AUDIT(true),
     /** The voters cannot decide. Gossip and the ledger are unaffected. */
-    QUORUM(true);
+    QUORUM(true),
+    /** The swarm has both flat agents and a tree. */
+    TOPOLOGY(true);
 
     private final boolean ready;
 

@@ -33,12 +33,14 @@ final class ExtensionFactory {
         if (config.hierarchical()) {
             return local -> groups(config, store, local, deciding == null ? null : deciding.decisions(local));
         }
-        return deciding == null ? Extension.Factory.NONE : local -> new FlatSwarm(deciding.decisions(local));
+        return local -> new FlatSwarm(
+                local, config.hierarchy().formation(), deciding == null ? null : deciding.decisions(local));
     }
 
     private static Extension groups(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {
         return new Hierarchy(
-                local, config.hierarchy(), KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions);
+                        local, config.hierarchy(), KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions)
+                .bridging(config.settings());
     }
 
     private Decisions decisions(AgentContext local) {

@@ -107,6 +107,7 @@ public final class Node implements AutoCloseable {
         PatternWatch patterns = new PatternWatch(System::nanoTime, InstantSource.system());
         all.add(patterns);
         all.add(new ClockTrouble(troubles));
+        all.add(new TopologyTrouble(troubles, config.hierarchical()));
         IdentityTrouble identity = new IdentityTrouble(troubles);
         all.add(identity);
         RestoredState restored = store.restored();

@@ -1,6 +1,8 @@
 package io.murmur.sidecar.node;
 
+import io.murmur.hierarchical.agent.LegacyAware;
 import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.host.Lifecycle;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastVersion the highest version that it has issued or seen
  * @param ends identifies expired entries, which readers must not see
  * @param tree the agent's view of the group tree, or null in a flat swarm
+ * @param legacy the evidence of agents that look for tags and services under scope {@code swarm}; empty if there are none
  */
 public record View(
         State state,
@@ -35,7 +38,8 @@ public record View(
         Lifecycle lifecycle,
         long lastVersion,
         ExpiryIndex ends,
-        @Nullable TreeView tree) {
+        @Nullable TreeView tree,
+        List<LegacyEvidence> legacy) {
     static View of(Agent agent, @Nullable TreeView tree) {
         return new View(
                 agent.state(),
@@ -45,7 +49,12 @@ public record View(
                 agent.lifecycle(),
                 agent.lastVersion(),
                 agent.expiries(),
-                tree);
+                tree,
+                legacyOf(agent));
+    }
+
+    private static List<LegacyEvidence> legacyOf(Agent agent) {
+        return agent.extension() instanceof LegacyAware aware ? aware.legacyEvidence() : List.of();
     }
 
     /** Returns the leader of the agent's own group, or null in a flat swarm. */
@@ -95,6 +104,7 @@ public record View(
                 && home == agent.home()
                 && ends == agent.expiries()
                 && roster == agent.roster()
-                && lifecycle == agent.lifecycle();
+                && lifecycle == agent.lifecycle()
+                && legacy.equals(legacyOf(agent));
     }
 }

@@ -13,6 +13,7 @@ export const REMEDIES = {
   certificate: ['Renew the certificate or fix its files. The agent reloads them automatically.', ['health']],
   ledger: ['Check which shard lacks a leader, a member or space.', ['ledger', 'status']],
   audit: ['Free disk space, or fix the permissions of the audit file.', ['health']],
+  topology: ['Restart the agents that are still flat with swarm.topology: hierarchical, one at a time.', ['doctor']],
   quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],
 };
 

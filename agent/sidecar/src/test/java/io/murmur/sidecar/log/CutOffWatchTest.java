@@ -20,7 +20,16 @@ class CutOffWatchTest {
     private static View view(Status other, Lifecycle lifecycle) {
         Member self = new Member(1, new Address(0, 1, 1), 1, Status.ALIVE, "ada");
         Member peer = new Member(2, new Address(0, 2, 1), 1, other, "ben");
-        return new View(EMPTY, EMPTY, Roster.of(List.of(self, peer)), List.of(), lifecycle, 0, ExpiryIndex.NONE, null);
+        return new View(
+                EMPTY,
+                EMPTY,
+                Roster.of(List.of(self, peer)),
+                List.of(),
+                lifecycle,
+                0,
+                ExpiryIndex.NONE,
+                null,
+                List.of());
     }
 
     @Test

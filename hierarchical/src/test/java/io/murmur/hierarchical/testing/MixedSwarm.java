@@ -1,0 +1,213 @@
+package io.murmur.hierarchical.testing;
+
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.agent.FlatSwarm;
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.agent.LegacyAware;
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.group.FormationSettings;
+import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.PendingActions;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Datagram;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated swarm whose agents differ in topology and release, and restart with their data. */
+public final class MixedSwarm {
+    public final Swarm swarm;
+
+    private final Settings settings;
+    private final HierarchySettings tree;
+    private final long seed;
+    private final Map<Integer, Kind> kinds = new HashMap<>();
+    private final Map<Integer, MemoryStore> stores = new HashMap<>();
+    private final Map<Integer, Hierarchy> hierarchies = new HashMap<>();
+
+    /** How an agent runs. */
+    public enum Kind {
+        FLAT,
+        /** A flat agent of release 0.2. */
+        OLD_FLAT,
+        TREE,
+        /** A tree agent of release 0.2. It exchanges no messages of later families, and its kernel writes nothing. */
+        OLD_TREE
+    }
+
+    public MixedSwarm(Settings settings, int groupMax, long seed) {
+        this.settings = settings;
+        this.seed = seed;
+        this.tree = HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, groupMax / 4 + 1));
+        this.swarm = new Swarm(settings, seed);
+        swarm.rewriting((from, to, bytes) ->
+                kind(from) == Kind.OLD_TREE || kind(to) == Kind.OLD_TREE ? withoutNewFamilies(bytes) : bytes);
+    }
+
+    private static Bytes withoutNewFamilies(Bytes bytes) {
+        Datagram sent = Datagram.decoded(bytes);
+        List<Message> known = sent.messages().stream()
+                .filter(message ->
+                        !(message instanceof Message.Extension(Bytes body) && body.first() > Family.DECISION))
+                .toList();
+        return new Datagram(
+                        sent.sender(), sent.group(), sent.reach(), sent.roster(), sent.watermark(), sent.root(), known)
+                .encoded();
+    }
+
+    /** Starts another agent, and waits until it is ready. Returns its index. */
+    public int join(Kind kind, int... seeds) {
+        int index = swarm.size();
+        prepare(index, kind);
+        swarm.join(seeds);
+        awaitReady(index);
+        return index;
+    }
+
+    /** Stops an agent after it has left. */
+    public void leave(int index) {
+        swarm.act(index, agent -> agent.leave(swarm.nowNanos()));
+        await("agent " + index + " leaves", 10, () -> swarm.agent(index).lifecycle() == Lifecycle.LEFT);
+        swarm.crash(index);
+    }
+
+    /** Starts a stopped agent with its data. */
+    public void resume(int index, Kind kind, int... seeds) {
+        long incarnation = Objects.requireNonNull(swarm.agent(index).roster().find(Scene.id(index)))
+                .incarnation();
+        prepare(index, kind);
+        swarm.resume(index, incarnation + 1, seeds);
+    }
+
+    /** One step of a rolling restart. */
+    public void restart(int index, Kind kind, int... seeds) {
+        leave(index);
+        swarm.run(SECOND);
+        resume(index, kind, seeds);
+        awaitReady(index);
+    }
+
+    public void awaitReady(int index) {
+        await("agent " + index + " is ready", 90, () -> swarm.agent(index).lifecycle() == Lifecycle.READY);
+    }
+
+    private void prepare(int index, Kind kind) {
+        kinds.put(index, kind);
+        swarm.extending(local -> switch (kind) {
+            case FLAT -> new FlatSwarm(local, tree.formation(), null);
+            case OLD_FLAT -> Extension.NONE;
+            case TREE -> hierarchy(index, local).bridging(settings);
+            case OLD_TREE -> withoutWrites(hierarchy(index, local), local);
+        });
+    }
+
+    private Hierarchy hierarchy(int index, AgentContext local) {
+        MemoryStore store = stores.computeIfAbsent(index, _ -> new MemoryStore());
+        hierarchies.put(index, new Hierarchy(local, tree, KnownTree.NONE, store, ValueInterner.NONE));
+        return hierarchy(index);
+    }
+
+    private static Extension withoutWrites(Extension extension, AgentContext local) {
+        Class<?>[] types = {Extension.class};
+        return (Extension) Proxy.newProxyInstance(Extension.class.getClassLoader(), types, (_, method, arguments) -> {
+            Object result = method.invoke(extension, arguments);
+            PendingActions pending = method.getName().equals("settle") ? local.drainPending() : null;
+            if (pending != null) {
+                pending.claims().forEach(local::claim);
+            }
+            return result;
+        });
+    }
+
+    public Kind kind(int index) {
+        return Objects.requireNonNull(kinds.get(index));
+    }
+
+    public Hierarchy hierarchy(int index) {
+        return Objects.requireNonNull(hierarchies.get(index));
+    }
+
+    /** Returns the running agents. */
+    public IntStream running() {
+        return IntStream.range(0, swarm.size()).filter(swarm::runs);
+    }
+
+    /** Returns whether an agent of this release knows of legacy agents. */
+    public boolean hasLegacyAgents(int index) {
+        return swarm.agent(index).extension() instanceof LegacyAware aware && aware.hasLegacyAgents();
+    }
+
+    /** Returns whether readers at an agent see a swarm-scoped key. */
+    public boolean has(int index, String key) {
+        Entry entry = entry(index, key);
+        return entry != null
+                && !entry.isTombstone()
+                && !swarm.agent(index).expiries().isExpired(entry);
+    }
+
+    public @Nullable Entry entry(int index, String key) {
+        return swarm.agent(index)
+                .state()
+                .get(Scope.SWARM.position(Swarm.bytes(key), swarm.tools().hasher()));
+    }
+
+    /** Returns whether the running agents that are not flat form one tree, whose top counts them all. */
+    public boolean isOneTree() {
+        List<TreeView> views = running()
+                .filter(index -> kind(index) == Kind.TREE || kind(index) == Kind.OLD_TREE)
+                .mapToObj(index -> hierarchy(index).view())
+                .toList();
+        return views.stream().allMatch(view -> view.tree().top() >= 0 && !view.cutOff())
+                && views.stream()
+                                .map(view -> view.group(view.tree().top()).group())
+                                .distinct()
+                                .count()
+                        == 1
+                && views.stream()
+                        .flatMap(view -> view.memberships().stream())
+                        .anyMatch(group -> group.summary().live() == views.size());
+    }
+
+    /** Advances time until a condition holds, and fails if it does not. */
+    public void await(String what, int secondsMax, BooleanSupplier condition) {
+        for (int step = 0; step < 10 * secondsMax && !condition.getAsBoolean(); step++) {
+            swarm.run(SECOND / 10);
+            swarm.history().clear();
+        }
+        assertTrue(condition.getAsBoolean(), "not within " + secondsMax + " s, with seed " + seed + ": " + what);
+    }
+
+    public void awaitAll(String what, int secondsMax, IntPredicate condition) {
+        await(what, secondsMax, () -> running().allMatch(condition));
+    }
+
+    /** Advances time, and fails if a condition is ever false at a running agent. */
+    public void holds(String what, int seconds, IntPredicate condition) {
+        for (int step = 0; step < 4 * seconds; step++) {
+            swarm.run(SECOND / 4);
+            swarm.history().clear();
+            running()
+                    .forEach(index ->
+                            assertTrue(condition.test(index), "agent " + index + ", seed " + seed + ": " + what));
+        }
+    }
+}
