@@ -154,7 +154,7 @@ groups:
           severity: warning
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has reached its rate limit for sending. Updates are delayed, not lost."
-          description: "Reduce the write rate, or raise `transport.datagramsMax` (`tree.datagramsMax` in a tree)."
+          description: "Reduce the write rate, or raise `transport.datagramsMax` (`tree.bandwidth` in a tree)."
       - alert: MurmurDatagramsRefused
         expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_wire_refusals_total[5m])) > 1"
         for: 10m

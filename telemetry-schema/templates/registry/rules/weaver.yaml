@@ -198,7 +198,7 @@ params:
       for: 10m
       severity: warning
       summary: "Agent AGENT has reached its rate limit for sending. Updates are delayed, not lost."
-      description: "Reduce the write rate, or raise `transport.datagramsMax` (`tree.datagramsMax` in a tree)."
+      description: "Reduce the write rate, or raise `transport.datagramsMax` (`tree.bandwidth` in a tree)."
 
     - alert: MurmurDatagramsRefused
       expr: sum by (AGENT) (rate(murmur.wire.refusals[5m])) > 1
