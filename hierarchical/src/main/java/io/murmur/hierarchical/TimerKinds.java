@@ -26,6 +26,9 @@ public final class TimerKinds {
     /** The timers of a switch from a flat swarm to a tree. */
     public static final int BRIDGE = Timer.EXTENSION + 29;
 
+    /** A leaving agent's check whether its group ends with it. */
+    public static final int FAREWELL = Timer.EXTENSION + 27;
+
     /** The voters' periodic tick while a question is open. */
     public static final int DECISIONS = Timer.EXTENSION + 32;
     /** A timeout within an agreement round. */

@@ -15,6 +15,7 @@
  * <li>{@code bridge}: the switch of a running flat swarm to a tree.
  * <li>{@code report}: reports to leaders, directory synchronisation and aggregation.
  * <li>{@code reshape}: splitting and merging groups and trees.
+ * <li>{@code top}: the leader of the swarm, and lost groups.
  * <li>{@code facts}: the tags, services, load and keys that agents publish.
  * <li>{@code gather} and its subpackage: questions to every group.
  * <li>{@code agent}: the entry point, which dispatches an agent's inputs.

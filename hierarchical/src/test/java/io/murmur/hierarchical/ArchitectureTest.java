@@ -31,6 +31,7 @@ class ArchitectureTest {
             "bridge",
             "report",
             "reshape",
+            "top",
             "facts",
             "gather.query",
             "gather",

@@ -143,6 +143,12 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
         return facts.current(local.state());
     }
 
+    /** Forgets a lost group throughout the swarm. Returns false if this agent does not know it as lost. */
+    public boolean forgetGroup(long nowNanos, long group) {
+        local.now(nowNanos);
+        return treeProtocol.top().forget(group);
+    }
+
     /** Returns the groups and units in which the agent holds the leader lease at {@code nowNanos}. */
     public List<Long> led(long nowNanos) {
         return groups.led(nowNanos);
@@ -271,6 +277,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
                     reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
                 }
             }
+            case Family.TOP -> treeProtocol.onTopMessage(body, datagram, reply);
             case Family.DECISION -> {
                 if (decisions != null) {
                     decisions.receive(body, datagram.sender(), reply);
@@ -374,15 +381,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
                     decisions.fire(token);
                 }
             }
-            default -> {
-                LocalGroup membership = groups.at(kind - TimerKinds.ELECTION);
-                if (membership != null) {
-                    if (membership.leads()) {
-                        groups.updateMembers(membership);
-                    }
-                    membership.fire(Timer.turn(token));
-                }
-            }
+            case TimerKinds.FAREWELL -> treeProtocol.top().sayFarewell();
+            default -> groups.fire(kind - TimerKinds.ELECTION, Timer.turn(token));
         }
     }
 
@@ -454,17 +454,13 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
                 membership.election().leave(local.nowNanos());
             }
         }
+        groups.heldSeats().forEach(seat -> seat.election().leave(local.nowNanos()));
+        treeProtocol.top().sayFarewell();
     }
 
     /** Returns whether the units above have removed this agent from their configurations. */
     @Override
     public boolean mayStop() {
-        for (int level = 1; level <= groups.highest(); level++) {
-            LocalGroup membership = groups.at(level);
-            if (membership != null && membership.election().configuration().contains(local.id())) {
-                return false;
-            }
-        }
-        return true;
+        return treeProtocol.top().mayStop();
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
@@ -15,6 +16,7 @@ import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.reshape.ReshapeOrders;
 import io.murmur.hierarchical.reshape.SenderChecks;
 import io.murmur.hierarchical.reshape.TreeMerge;
+import io.murmur.hierarchical.top.TopProtocol;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.wire.TreeCodec;
@@ -23,6 +25,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,9 @@ final class TreeProtocol {
     /** Null until this agent leads a group. */
     private @Nullable LeaderDuties duties;
 
+    /** Null until this agent leads a group, holds a seat, or learns of a lost group. */
+    private @Nullable TopProtocol top;
+
     TreeProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
         this.local = local;
         this.settings = settings;
@@ -69,6 +75,14 @@ final class TreeProtocol {
         if (local.lifecycle().leaving()) {
             return;
         }
+        new KnownTerm(local, groups).observeElection();
+        maintain();
+        if (top != null || duties != null || TopProtocol.isNeeded(groups, reports.reach())) {
+            top().tick(reports.reach());
+        }
+    }
+
+    private void maintain() {
         if (orders != null) {
             orders.tick();
         }
@@ -146,6 +160,9 @@ final class TreeProtocol {
 
     private void onReport(TreeMessage.Report report, long from, Reply reply) {
         TreeEvent.Reason rejection = reports.receive(groups.of(report.group()), report, from, reply);
+        if (rejection == null && groups.losses() != null) {
+            top().onReport(report, from, reply);
+        }
         accepts(rejection == null || redirectIfDissolved(report.group(), from, reply) ? null : rejection, from);
     }
 
@@ -236,6 +253,18 @@ final class TreeProtocol {
             duties = new LeaderDuties(local, settings, groups, sync.leaderDirectory(), summaries, orders());
         }
         return duties;
+    }
+
+    TopProtocol top() {
+        if (top == null) {
+            top = new TopProtocol(local, settings, groups, summaries);
+        }
+        return top;
+    }
+
+    /** Handles a message about lost groups, seats or the swarm's term. */
+    void onTopMessage(Bytes body, DatagramReader datagram, Reply reply) {
+        accepts(top().receive(body, datagram, reply), datagram.sender());
     }
 
     private TreeMerge merge() {

@@ -5,6 +5,7 @@ import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
@@ -17,10 +18,19 @@ import java.util.List;
  * @param tree the agent's group and the units above it
  * @param memberships its role in each group that it is a member of, by level
  * @param reach the highest level with a reachable leader, or -1; the agent is cut off if this is below the top
+ * @param leader the leader of the swarm
+ * @param lost the lost groups and units of the whole swarm, oldest first
  */
-public record TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
+public record TreeView(
+        KnownTree tree, List<GroupView> memberships, int reach, SwarmLeader leader, List<MissingGroup> lost) {
     public TreeView {
         memberships = List.copyOf(memberships);
+        lost = List.copyOf(lost);
+    }
+
+    /** A view without a leader of the swarm or lost groups. */
+    public TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
+        this(tree, memberships, reach, SwarmLeader.NONE, List.of());
     }
 
     /**
@@ -77,6 +87,11 @@ public record TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
                         leads ? formation.summaries().of(level) : Summary.NONE));
             }
         }
-        return new TreeView(groups.tree(), memberships, formation.reach());
+        return new TreeView(
+                groups.tree(),
+                memberships,
+                formation.reach(),
+                SwarmLeader.of(local, groups, formation.reach()),
+                groups.lost());
     }
 }

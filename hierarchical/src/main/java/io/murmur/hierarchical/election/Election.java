@@ -143,6 +143,24 @@ public final class Election {
         context.role().leave();
     }
 
+    /** Makes this member one that votes, but leads only until it has a successor; or a regular member again. */
+    public void standBy(boolean standby) {
+        context.standby = standby;
+    }
+
+    /**
+     * Makes the next term at least {@code term}. A leader campaigns for it at once, and its followers' leases let it
+     * win.
+     */
+    public void raiseTerm(long nowNanos, long term) {
+        context.nowNanos = nowNanos;
+        if (context.role() instanceof Leader leader && term > context.term()) {
+            leader.campaignAgain(term);
+        } else if (context.role() instanceof Follower && term - 1 > context.term()) {
+            context.advanceTerm(term - 1);
+        }
+    }
+
     public ElectionState state() {
         return context.role().state();
     }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 final class ElectionContext {
     final long group;
     final long id;
-    final int priority;
     final ElectionSettings settings;
     final SeededRandom random;
     final ElectionHost host;
@@ -20,6 +19,8 @@ final class ElectionContext {
     final FollowedLeader followed = new FollowedLeader(this);
 
     long nowNanos;
+    /** Whether this member only fills a seat. It then campaigns last, and passes the leadership on if it wins. */
+    boolean standby;
     /** The membership that the host observes. */
     Ids wanted = Ids.NONE;
     /**
@@ -34,6 +35,7 @@ final class ElectionContext {
     /** This member does not campaign before this time, because it has granted another member's request. */
     long deferredUntilNanos;
 
+    private final int priority;
     private Role role = new Follower(this);
     private long term;
     private long vote;
@@ -90,6 +92,10 @@ final class ElectionContext {
 
     HardState hardState() {
         return new HardState(term, vote, configuration, abstains);
+    }
+
+    int priority() {
+        return standby ? 0 : priority;
     }
 
     long term() {

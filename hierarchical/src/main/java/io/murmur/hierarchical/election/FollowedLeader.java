@@ -161,7 +161,7 @@ final class FollowedLeader {
                         context.term(),
                         heartbeat.round(),
                         context.configuration().stamp(),
-                        context.priority));
+                        context.priority()));
     }
 
     /** Handles the acknowledgement of a heartbeat that this member relayed. */

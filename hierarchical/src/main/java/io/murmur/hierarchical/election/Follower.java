@@ -53,7 +53,7 @@ final class Follower implements Role {
             return (rank + 1) * settings.stepNanos();
         }
         long spread = settings.spreadNanos();
-        long behind = spread * (ElectionMessage.PRIORITY_MAX - context.priority) / ElectionMessage.PRIORITY_MAX;
+        long behind = spread * (ElectionMessage.PRIORITY_MAX - context.priority()) / ElectionMessage.PRIORITY_MAX;
         long deputiesNanos = (context.followed.deputies.size() + 1) * settings.stepNanos();
         return deputiesNanos + behind + (long) (context.random.nextDouble() * Math.max(spread, jitterNanos()));
     }

@@ -55,7 +55,7 @@ final class Leader implements Role {
     static Leader leased(ElectionContext context) {
         Leader leader = new Leader(context, context.configuration().members(), Ids.NONE);
         int number = context.configuration().stamp().number();
-        leader.followers.all().forEach(follower -> follower.acknowledged(context.nowNanos, number, context.priority));
+        leader.followers.all().forEach(follower -> follower.acknowledged(context.nowNanos, number, context.priority()));
         leader.leased = true;
         return leader;
     }
@@ -131,12 +131,10 @@ final class Leader implements Role {
     }
 
     private void sendHeartbeats() {
-        if (acts(context.nowNanos) && context.nowNanos - electedNanos >= context.settings.handOverAfterNanos()) {
-            long better = followers.outranking(context.priority + context.settings.handOverMargin(), recentNanos());
-            if (better != HardState.NO_MEMBER) {
-                transferLeadership(better);
-                return;
-            }
+        long better = acts(context.nowNanos) ? betterLeader() : HardState.NO_MEMBER;
+        if (better != HardState.NO_MEMBER) {
+            transferLeadership(better);
+            return;
         }
         reconfigure();
         if (context.nowNanos >= persistDeadlineNanos) {
@@ -150,6 +148,17 @@ final class Leader implements Role {
                 + (long) (context.settings.heartbeatNanos() * (leased ? RELAY_TIMEOUT : INITIAL_RELAY_TIMEOUT));
         renew(context.nowNanos);
         resetTimer();
+    }
+
+    /** Returns the member to hand over to, or {@link HardState#NO_MEMBER}. Other standby members have priority 0. */
+    private long betterLeader() {
+        boolean tenured = context.nowNanos - electedNanos >= context.settings.handOverAfterNanos();
+        if (context.standby) {
+            return followers.outranking(tenured ? 0 : 1, recentNanos());
+        }
+        return tenured
+                ? followers.outranking(context.priority() + context.settings.handOverMargin(), recentNanos())
+                : HardState.NO_MEMBER;
     }
 
     /**
@@ -226,7 +235,7 @@ final class Leader implements Role {
      * Campaigns above the term of a leaderless member that is ahead. That member cannot return to this term, so the
      * group needs a new one.
      */
-    private void campaignAgain(long higherTerm) {
+    void campaignAgain(long higherTerm) {
         resign(Reason.HIGHER_TERM, false);
         context.enter(new Candidate(context, higherTerm));
     }

@@ -47,7 +47,7 @@ final class PreCandidate implements Role, Poll.Requester {
                 slice,
                 attempt,
                 context.configuration().stamp(),
-                context.priority);
+                context.priority());
     }
 
     @Override
@@ -63,9 +63,9 @@ final class PreCandidate implements Role, Poll.Requester {
         if (rank != otherRank) {
             return rank < otherRank ? ElectionRejection.OUTRANKED : null;
         }
-        boolean precedes = against.priority() == context.priority
+        boolean precedes = against.priority() == context.priority()
                 ? Long.compareUnsigned(context.id, against.origin()) < 0
-                : context.priority > against.priority();
+                : context.priority() > against.priority();
         return precedes ? ElectionRejection.OUTRANKED : null;
     }
 

@@ -34,7 +34,7 @@ final class Relay {
         this.round = heartbeat.round();
         this.slice = heartbeat.slice();
         Map<Integer, ElectionMessage.Ack> collected = new TreeMap<>();
-        add(collected, context.id, context.priority, true);
+        add(collected, context.id, context.priority(), true);
         acks = collected;
     }
 

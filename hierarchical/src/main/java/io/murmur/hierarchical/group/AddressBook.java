@@ -45,7 +45,7 @@ public final class AddressBook {
      * {@value #CACHED_MAX}.
      */
     public void put(long id, Address address) {
-        if (groups.highest() < 1 || local.roster().find(id) != null) {
+        if (!groups.isInUnit() || local.roster().find(id) != null) {
             return;
         }
         if (cached.isEmpty()) {

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.group;
 
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.tree.SwarmTerm;
 
 /** Durable storage for an agent's group id and the hard state of its elections. */
 public interface ElectionStore {
@@ -34,4 +35,12 @@ public interface ElectionStore {
 
     /** Stores the agent's level-0 group, or 0 for none. The write may complete asynchronously. */
     default void group(long group) {}
+
+    /** Returns the highest term of the swarm's leader that the agent has known. */
+    default SwarmTerm swarmTerm() {
+        return SwarmTerm.NONE;
+    }
+
+    /** Stores the highest known term of the swarm's leader. The write may complete asynchronously. */
+    default void swarmTerm(SwarmTerm term) {}
 }

@@ -27,6 +27,7 @@ public record FormationSettings(
         int tellings,
         int relays) {
     private static final long MILLI = 1_000_000L;
+    private static final int REFOUND_TIMES = 6;
 
     public FormationSettings {
         if (groupMax < 4 || groupMax > Ids.MAX || groupMin < 0 || groupMin > groupMax / 2) {
@@ -52,6 +53,16 @@ public record FormationSettings(
     /** Returns {@link #forgetNanos} in milliseconds. */
     public long forgetMillis() {
         return forgetNanos / MILLI;
+    }
+
+    /** Returns how long a unit may be without any sign of a leader before its groups give it up. */
+    public long giveUpNanos() {
+        return orphanNanos + orphanNanos / 2;
+    }
+
+    /** Returns how long a level-0 group may be leaderless, with no other group in reach, before it is given up. */
+    public long refoundNanos() {
+        return REFOUND_TIMES * orphanNanos;
     }
 
     /** Returns these settings with other group size limits. */

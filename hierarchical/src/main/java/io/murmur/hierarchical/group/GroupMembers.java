@@ -10,6 +10,7 @@ import io.murmur.protocol.roster.Roster;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the observed membership of a group or unit. */
@@ -56,5 +57,29 @@ final class GroupMembers {
             Arrays.stream(voters.toArray()).forEach(ids::add);
         }
         return Ids.of(ids.stream().mapToLong(Long::longValue).limit(Ids.MAX).toArray());
+    }
+
+    /**
+     * Adds the holders of a small unit's seats to its members. The leader adds those that have accepted, unless it has
+     * just inherited enough voters. A follower adds all that may hold one, because it must accept their messages.
+     */
+    static Ids withSeats(Ids members, LocalGroup membership, KnownTree tree, Ids holders, boolean isNew) {
+        Directory directory = tree.directory(membership.level());
+        if (directory != null && directory.size() >= Seats.VOTERS_MIN) {
+            return members;
+        }
+        LongStream more;
+        if (membership.leads()) {
+            more = isNew && members.size() >= Seats.VOTERS_MIN ? LongStream.empty() : Arrays.stream(holders.toArray());
+        } else {
+            more = tree.chain().stream()
+                    .limit(membership.level())
+                    .flatMap(group -> group.nodes().stream())
+                    .mapToLong(Contact::id);
+        }
+        return Ids.of(LongStream.concat(Arrays.stream(members.toArray()), more)
+                .distinct()
+                .limit(Ids.MAX)
+                .toArray());
     }
 }

@@ -9,6 +9,7 @@ import io.murmur.hierarchical.election.ElectionSettings;
 import io.murmur.hierarchical.election.ElectionState;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionWriter;
 import io.murmur.hierarchical.wire.TreeCodec;
@@ -49,6 +50,8 @@ public final class LocalGroup implements ElectionHost {
     private final @Nullable MemberAddresses addresses;
     /** When a leader was last known. */
     private long lastLedNanos;
+    /** When another agent last reported that the group has a leader. */
+    private long confirmedNanos;
     /** When this agent last won an election. */
     private long wonNanos;
 
@@ -83,6 +86,7 @@ public final class LocalGroup implements ElectionHost {
         this.local = local;
         this.groups = groups;
         this.lastLedNanos = local.nowNanos();
+        this.confirmedNanos = lastLedNanos;
         this.addresses = level > 0 ? new MemberAddresses(new Resolver(groups.addresses(), level)) : null;
         this.election = new Election(group, local.id(), priority, settings, kept, local.random(), this);
         if (addresses != null) {
@@ -145,6 +149,15 @@ public final class LocalGroup implements ElectionHost {
         }
     }
 
+    /**
+     * Returns the number of members that the configuration implies. A new leader has yet to learn of some. Seats make
+     * the number meaningless in a small unit.
+     */
+    public int impliedMembers() {
+        int voters = election.configuration().members().size();
+        return level > 0 && voters <= Seats.VOTERS_MIN ? 1 : voters;
+    }
+
     /** Returns whether {@link #retire} has taken effect. */
     public boolean isRetired() {
         return retired;
@@ -174,6 +187,21 @@ public final class LocalGroup implements ElectionHost {
             lastLedNanos = local.nowNanos();
         }
         return local.nowNanos() - lastLedNanos;
+    }
+
+    /** Records that another agent has contact with the group's leader. */
+    public void confirmLeader() {
+        confirmedNanos = local.nowNanos();
+    }
+
+    /** Returns how long there has been no sign of a leader, directly or through another agent. */
+    public long silentNanos() {
+        return Math.min(leaderlessNanos(), local.nowNanos() - confirmedNanos);
+    }
+
+    /** Returns the election's term as a term of the swarm, which it is while this group is the top. */
+    public SwarmTerm swarmTerm() {
+        return new SwarmTerm(group, election.term());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.MissingGroup;
+import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
@@ -37,6 +38,12 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     /** Null until the agent leaves or abandons a group. */
     private @Nullable FormerGroups former;
 
+    private @Nullable Absences absences;
+    private @Nullable Seats seats;
+    private SwarmTerm swarmTerm;
+    /** Whether the swarm's term comes from the store, and no leader has confirmed it since. */
+    private boolean termRestored;
+
     private KnownTree tree;
     private final boolean preformed;
 
@@ -62,6 +69,8 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         this.interner = interner;
         this.tree = tree;
         this.preformed = tree.unit(0) != null;
+        this.swarmTerm = preformed ? interner.intern(SwarmTerm.of(tree.chain().getLast())) : store.swarmTerm();
+        this.termRestored = !preformed && swarmTerm.value() > 0;
         this.addresses = new AddressBook(local, this);
     }
 
@@ -108,32 +117,77 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return interner.intern(value);
     }
 
-    /** Records that a group or unit was abandoned. Its agents may return. */
-    public void markMissing(long group) {
+    /** Records that members of a former group are unaccounted for. They may return. */
+    void markMissing(long group) {
         former().markMissing(group, local.nowMillis());
     }
 
-    /** Returns whether an abandoned group may still return. */
+    /** Returns whether a lost group, or an unaccounted member of a former one, may still return. */
     public boolean hasMissing() {
-        return former != null
-                && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
+        LostGroups losses = losses();
+        return (losses != null && !losses.lost().isEmpty())
+                || (former != null
+                        && former.hasMissing(
+                                local.nowMillis() - settings.formation().forgetMillis(), tree));
     }
 
     /**
      * Returns the number of lost groups and units that are known at a level of the chain. Ask the leader or a node of
-     * that unit; other agents may not have its directory.
+     * that unit. The sum over all units counts a group twice in the first seconds after its loss.
      */
     public int missing(int level) {
-        Directory directory = tree.directory(level);
-        int absent = directory == null ? 0 : directory.absent().size();
-        return absent + (level == tree.top() && hasMissing() ? 1 : 0);
+        return (knowsNoLoss() ? 0 : absences().missing(level)) + (mayBeDetached() ? 1 : 0);
     }
 
-    /** Returns the lost groups and units that this agent knows of. */
+    /** Returns the lost groups and units of the whole swarm, oldest first. */
     public List<MissingGroup> lost() {
-        return tree.directories().stream()
-                .flatMap(directory -> directory.absent().stream())
-                .toList();
+        return knowsNoLoss() ? List.of() : absences().lost();
+    }
+
+    private boolean knowsNoLoss() {
+        return losses() == null
+                && tree.directories().stream().allMatch(each -> each.absent().isEmpty());
+    }
+
+    /** Returns the replica of the swarm's lost groups, or null if no group was ever lost. */
+    public @Nullable LostGroups losses() {
+        return absences == null ? null : absences.lossesOrNull();
+    }
+
+    public Absences absences() {
+        if (absences == null) {
+            absences = new Absences(local, this, settings.formation());
+        }
+        return absences;
+    }
+
+    public Seats seats() {
+        if (seats == null) {
+            seats = new Seats(local, this, settings.formation());
+        }
+        return seats;
+    }
+
+    /** Returns the highest term of the swarm's leader that this agent has known; see {@link KnownTerm}. */
+    public SwarmTerm swarmTerm() {
+        return swarmTerm;
+    }
+
+    void swarmTerm(SwarmTerm term) {
+        if (!term.equals(swarmTerm)) {
+            swarmTerm = interner.intern(term);
+            store.swarmTerm(term);
+        }
+    }
+
+    void confirmSwarmTerm(SwarmTerm term) {
+        swarmTerm(term);
+        termRestored = false;
+    }
+
+    /** Returns whether the agent has restarted, and has yet to find the units that were above its group. */
+    public boolean mayBeDetached() {
+        return termRestored && tree.top() == 0 && swarmTerm.group() != local.group();
     }
 
     private FormerGroups former() {
@@ -156,6 +210,21 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
             }
         }
         return null;
+    }
+
+    /** Returns the agent's membership of a group, or its seat in a unit, or null. */
+    public @Nullable LocalGroup electing(long group) {
+        LocalGroup membership = of(group);
+        return membership != null || seats == null ? membership : seats.find(group);
+    }
+
+    /** Returns the seats that the agent holds. */
+    public List<LocalGroup> heldSeats() {
+        return seats == null ? List.of() : seats.memberships();
+    }
+
+    boolean isInUnit() {
+        return memberships.size() > 1 || seats != null;
     }
 
     /** Returns the highest level at which the agent is a member, or -1. */
@@ -226,19 +295,17 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         addMembership(level, unit, replaced, configuration);
     }
 
+    /** Starts an election from the hard state that this agent has for the group, if any. */
+    LocalGroup open(int level, long group, long replaced, Configuration configuration) {
+        LocalGroup before = of(group);
+        HardState kept = before != null ? before.election().hardState() : remembered(group);
+        HardState state = kept == null ? store.load(group, interner.intern(configuration)) : kept;
+        return new LocalGroup(level, group, replaced, state, local, this, settings.election(), settings.priority());
+    }
+
     private void addMembership(int level, long group, long replaced, Configuration configuration) {
-        LocalGroup before = at(level);
-        HardState kept =
-                before != null && before.group() == group ? before.election().hardState() : remembered(group);
-        LocalGroup membership = new LocalGroup(
-                level,
-                group,
-                replaced,
-                kept == null ? store.load(group, interner.intern(configuration)) : kept,
-                local,
-                this,
-                settings.election(),
-                settings.priority());
+        LocalGroup seat = seats == null ? null : seats.promote(group);
+        LocalGroup membership = seat == null ? open(level, group, replaced, configuration) : seat;
         List<LocalGroup> next = new ArrayList<>(memberships);
         if (level < next.size()) {
             remember(next.set(level, membership));
@@ -256,6 +323,13 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     public void foundAbove(Descriptor unit) {
         tree(tree.upTo(unit.level() - 1).with(unit).with(Directory.empty(unit.group(), unit.level())));
         enterUnit(unit.level(), unit.group(), 0, Configuration.founding(Ids.of(local.id())));
+        new KnownTerm(local, this).raise(memberships.get(unit.level()));
+    }
+
+    /** Leaves the units at {@code level} and above, and makes the group below them the top of the tree. */
+    public void dropFrom(int level) {
+        leaveUnits(level);
+        tree(tree.upTo(level - 1));
     }
 
     /** Immediately leaves the units at {@code level} and above, transferring leadership where it leads. */
@@ -294,7 +368,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     }
 
     /** Retains the hard state, so that an agent that returns to a group cannot vote twice in a term. */
-    private void remember(LocalGroup membership) {
+    void remember(LocalGroup membership) {
         former().leave(
                         membership.group(),
                         membership.election().hardState(),
@@ -310,6 +384,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         Map<Long, HardState> kept = former == null ? new LinkedHashMap<>() : former.hardState();
         memberships.forEach(
                 membership -> kept.put(membership.group(), membership.election().hardState()));
+        heldSeats().forEach(seat -> kept.put(seat.group(), seat.election().hardState()));
         return kept;
     }
 
@@ -321,11 +396,18 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     /** Passes the observed membership to every election. */
     public void updateMembers() {
         memberships.forEach(this::updateMembers);
+        if (seats != null) {
+            seats.tick();
+        }
     }
 
     /** Passes the observed membership to one election. */
     public void updateMembers(LocalGroup membership) {
         Ids members = members(membership.level());
+        if (membership.level() > 0) {
+            Ids holders = seats == null ? Ids.NONE : seats.holders(membership.group());
+            members = GroupMembers.withSeats(members, membership, tree, holders, isNew(membership));
+        }
         if (members.size() > 0) {
             membership.election().members(local.nowNanos(), members);
         }
@@ -334,11 +416,14 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     /** Returns the observed membership at a level, including this agent. */
     public Ids members(int level) {
         LocalGroup membership = at(level);
-        boolean isNew = membership != null
-                && membership.wasElectedWithin(settings.formation().vanishedNanos());
         return level == 0
                 ? liveMembers()
-                : interner.intern(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew));
+                : interner.intern(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew(membership)));
+    }
+
+    private boolean isNew(@Nullable LocalGroup membership) {
+        return membership != null
+                && membership.wasElectedWithin(settings.formation().vanishedNanos());
     }
 
     @SuppressWarnings("ReferenceEquality") // rosters are immutable
@@ -369,7 +454,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     /** Delivers an election message. Returns false if the agent is not a member of its group. */
     public boolean receive(long from, ElectionMessage message) {
-        LocalGroup membership = of(message.group());
+        LocalGroup membership = electing(message.group());
         if (membership == null) {
             return false;
         }
@@ -379,6 +464,20 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         }
         membership.election().receive(local.nowNanos(), from, message);
         return true;
+    }
+
+    /** Handles a timer of the elections at a level. */
+    public void fire(int level, long token) {
+        LocalGroup membership = at(level);
+        if (membership != null) {
+            if (membership.leads()) {
+                updateMembers(membership);
+            }
+            membership.fire(token);
+        }
+        if (seats != null) {
+            seats.fire(level, token);
+        }
     }
 
     public ElectionStore store() {

@@ -9,12 +9,14 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -54,6 +56,9 @@ public final class GroupMoves {
     private boolean orphaned;
     /** Null until the agent sends or receives a search request. */
     private @Nullable GroupFinder finder;
+
+    /** Null unless the agent is orphaned. */
+    private @Nullable Refounding refounding;
 
     public GroupMoves(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
@@ -168,6 +173,44 @@ public final class GroupMoves {
         if (other != null) {
             local.send(other, new Message.Join(local.self()));
         }
+        if (orphaned && membership != null && local.lifecycle() == Lifecycle.READY) {
+            refoundIfDue(membership);
+        } else {
+            refounding = null;
+        }
+    }
+
+    /** Replaces a group that has stayed leaderless although this agent has searched for another. */
+    private void refoundIfDue(LocalGroup membership) {
+        if (refounding == null) {
+            refounding = new Refounding(local, settings.formation().refoundNanos());
+        }
+        Member founder = refounding.founder(membership.leaderlessNanos());
+        if (founder != null && founder.id() != local.id()) {
+            local.send(founder.address(), new Message.Join(local.self()));
+        } else if (founder != null) {
+            giveUp();
+            finder().remember(sampleContacts());
+            announceDeparture();
+            groups.leave();
+            found();
+            orphaned = false;
+            refounding = null;
+        }
+    }
+
+    /** Founds a group with this agent as its only member. */
+    void found() {
+        long group = SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
+        groups.join(group, Configuration.founding(Ids.of(local.id())));
+    }
+
+    /** Records the group, and all that this agent knows of the tree, as lost. */
+    private void giveUp() {
+        LocalGroup membership = groups.at(0);
+        local.observe(new TreeEvent.Abandoned(0, local.group()));
+        groups.absences().separate(0, membership == null ? 0 : membership.leaderlessNanos());
+        groups.absences().depart(0);
     }
 
     /**
@@ -205,6 +248,7 @@ public final class GroupMoves {
             return false;
         }
         orphaned = false;
+        groups.absences().depart(0);
         finder().remember(sampleContacts());
         announceDeparture();
         groups.leave();
@@ -222,7 +266,7 @@ public final class GroupMoves {
      * Abandons a group that appears to be dissolved, and searches for another. Returns whether there are any contacts.
      */
     boolean abandon() {
-        groups.markMissing(local.group());
+        giveUp();
         seek(List.of());
         return !finder().contacts().isEmpty();
     }

@@ -5,11 +5,9 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.tree.Contact;
-import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.wire.Message;
 
 /**
@@ -27,8 +25,6 @@ import io.murmur.protocol.wire.Message;
 public final class Startup {
     /** The number of report intervals for which an agent searches before it founds a group. */
     private static final int SEARCH_REPORTS = 2;
-    /** The number of orphan timeouts after which an agent abandons its resumed group. */
-    private static final int RESUME_TIMES = 6;
 
     private final AgentContext local;
     private final HierarchySettings settings;
@@ -73,8 +69,7 @@ public final class Startup {
     }
 
     private void found() {
-        long group = SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
-        groups.join(group, Configuration.founding(Ids.of(local.id())));
+        moves.found();
     }
 
     /** Handles a search or join request while this agent has no group. If the sender has one, requests to join it. */
@@ -109,7 +104,7 @@ public final class Startup {
 
     /** Returns whether to keep others from joining the resumed group, which may have been dissolved. */
     public boolean hidesGroup() {
-        return resumes && isLeaderlessFor(1);
+        return resumes && isLeaderlessFor(settings.formation().orphanNanos());
     }
 
     /**
@@ -132,17 +127,16 @@ public final class Startup {
         }
         if (membership == null || membership.isLed()) {
             resumes = false;
-        } else if (isLeaderlessFor(RESUME_TIMES)) {
+        } else if (isLeaderlessFor(settings.formation().refoundNanos())) {
             resumes = false;
             local.enter(moves.abandon() ? Lifecycle.JOINING : Lifecycle.READY);
             search();
         }
     }
 
-    private boolean isLeaderlessFor(int times) {
+    private boolean isLeaderlessFor(long nanos) {
         LocalGroup membership = groups.at(0);
-        return membership != null
-                && membership.leaderlessNanos() > times * settings.formation().orphanNanos();
+        return membership != null && membership.leaderlessNanos() > nanos;
     }
 
     private void foundIfDue() {

@@ -8,6 +8,7 @@ import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
+import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
@@ -120,7 +121,12 @@ public final class LeaderDirectory {
                 add(nodes, membership.level(), Ids.of(known.nodes().get(i).id()), max);
             }
         }
-        add(nodes, membership.level(), membership.election().deputies(), max);
+        Ids deputies = membership.election().deputies();
+        for (int i = 0; i < deputies.size(); i++) {
+            if (membership.level() == 0 || members.contains(deputies.at(i))) { // the holder of a seat is no node
+                add(nodes, membership.level(), Ids.of(deputies.at(i)), max);
+            }
+        }
         add(nodes, membership.level(), members, max);
         return nodes;
     }
@@ -166,7 +172,9 @@ public final class LeaderDirectory {
     /** Marks a group that has stopped reporting as missing. */
     public void markMissing(int level, long group) {
         Directory directory = groups.tree().directory(level);
-        if (directory != null && directory.find(group) != null) {
+        Descriptor listed = directory == null ? null : directory.find(group);
+        if (directory != null && listed != null) {
+            groups.absences().losses().record(new Loss(group, Loss.State.SILENT, local.nowMillis(), listed.node(0)));
             groups.tree(groups.tree().with(directory.missing(new MissingGroup(group, local.nowMillis()))));
         }
     }

@@ -77,7 +77,8 @@ public final class MemberReports {
         return known != null && known.summary != null && known.reportedNanos >= sinceNanos;
     }
 
-    void forget(long id) {
+    /** Drops the report of a member or group, so that its silence is not noticed. */
+    public void forget(long id) {
         reports.removeIf(child -> child.id == id);
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.report;
 
 import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
@@ -8,6 +9,7 @@ import io.murmur.hierarchical.legacy.LegacyDetector;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Summary;
+import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
@@ -205,6 +207,14 @@ public final class Reports {
         if (sync.above(above, from, reply)) {
             reach = above.reach();
             whole = above.whole();
+            Descriptor unit = above.unit();
+            LocalGroup membership = groups.of(unit.group());
+            if (membership != null && above.reach() >= unit.level()) {
+                membership.confirmLeader();
+            }
+            if (unit.level() == above.height()) {
+                new KnownTerm(local, groups).observe(SwarmTerm.of(unit));
+            }
         }
     }
 }

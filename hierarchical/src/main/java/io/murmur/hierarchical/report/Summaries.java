@@ -3,6 +3,7 @@ package io.murmur.hierarchical.report;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.group.LostGroups;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Summary;
@@ -59,7 +60,13 @@ public final class Summaries {
 
     /** Returns the summary of all agents below the group that this agent leads at a level. */
     public Summary of(int level) {
-        return level == 0 ? group() : unit(level);
+        Summary summary = level == 0 ? group() : unit(level);
+        LostGroups losses = groups.losses();
+        if (losses == null || level != groups.tree().top()) {
+            return summary;
+        }
+        int uncertain = losses.countUncertain(local.nowMillis() - holdDownNanos() / NANOS_PER_MILLI);
+        return summary.plusMissing(Math.max(0, uncertain - summary.missing()));
     }
 
     /**
@@ -98,9 +105,7 @@ public final class Summaries {
             known += group == own || !reports.knows(group) ? 0 : 1;
         }
         LocalGroup membership = groups.at(level);
-        int voters = membership == null
-                ? 0
-                : membership.election().configuration().members().size();
+        int voters = membership == null ? 0 : membership.impliedMembers();
         return reports.sum(of(level - 1), group -> group != own && directory != null && directory.find(group) != null)
                 .plusMissing(Math.max(0, Math.max(listed, voters) - known) + vanished(directory))
                 .absentWith(directory != null && !directory.absent().isEmpty());

@@ -136,10 +136,20 @@ public final class LeaderDuties {
             if (isOwn(group)) {
                 sized.add(new Sized(group, groups.size(level - 1)));
             } else if (reports.knows(group.group())) {
-                sized.add(new Sized(group, reports.size(group)));
+                sized.add(new Sized(group, members(group, reports)));
             }
         }
         return sized;
+    }
+
+    /**
+     * Returns the number of members of another group. A report counts level-0 groups, which in a unit of level 2 or
+     * higher is only an upper bound. The descriptor is exact while it has room for all members.
+     */
+    private int members(Descriptor group, MemberReports reports) {
+        boolean listsAll =
+                group.level() >= 2 && group.nodes().size() < settings.spread().starters();
+        return listsAll ? group.nodes().size() : reports.size(group);
     }
 
     private boolean isOwn(Descriptor group) {

@@ -103,6 +103,7 @@ public final class ReshapeOrders {
         long founded = order.half().group();
         Contact first = order.half().first();
         Directory directory = groups.tree().directory(level);
+        groups.absences().dissolved(order.group());
         groups.tree(groups.tree()
                 .with(new Descriptor(founded, level, 0, 0, order.half().nodes())));
         if (level > 0 && directory != null) {
@@ -166,6 +167,7 @@ public final class ReshapeOrders {
         Descriptor into = order.into();
         int level = into.level();
         Directory before = groups.tree().directory(level);
+        groups.absences().dissolved(order.group());
         if (level == 0) {
             moves.seek(into.nodes());
             return;
@@ -173,7 +175,7 @@ public final class ReshapeOrders {
         groups.tree(groups.tree().with(into).with(Directory.empty(into.group(), level)));
         groups.enterUnit(level, into.group(), order.group(), Configuration.NONE);
         if (before != null) {
-            before.absent().forEach(missing -> groups.markMissing(missing.group()));
+            groups.absences().adopt(before);
         }
         local.observe(new TreeEvent.Regrouped(level, order.group(), into.group()));
     }

@@ -52,7 +52,7 @@ public final class SenderChecks {
 
     /** Returns why an address list is rejected, or null. */
     public TreeEvent.@Nullable Reason validate(TreeMessage.AddressList addresses, long from) {
-        LocalGroup membership = groups.of(addresses.unit());
+        LocalGroup membership = groups.electing(addresses.unit());
         return validate(membership == null || membership.level() == 0 ? null : membership, from);
     }
 

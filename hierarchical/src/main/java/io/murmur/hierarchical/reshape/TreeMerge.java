@@ -75,6 +75,10 @@ public final class TreeMerge {
             return;
         }
         addLostNodes(top.level() + 1);
+        LocalGroup parent = groups.at(top.level() + 1);
+        if (parent != null && parent.silentNanos() > settings.formation().giveUpNanos()) {
+            giveUp(top.level() + 1);
+        }
         for (int i = 0; i < DISCOVERY_FANOUT; i++) {
             Address to = next(i % 2 == 0);
             if (to != null) {
@@ -87,16 +91,15 @@ public final class TreeMerge {
         return groups.top(settings.formation().orphanNanos());
     }
 
-    /** Records the nodes of a leaderless unit and of former ancestor units. */
+    /** Records the nodes of a leaderless unit, of the units above it and of former ancestor units. */
     private void addLostNodes(int level) {
         Directory directory = groups.tree().directory(level);
         for (int i = 0; directory != null && i < directory.size(); i++) {
             directory.at(i).nodes().stream().limit(1).forEach(node -> addLostNode(node, false));
         }
-        Descriptor unit = groups.tree().unit(level);
-        if (unit != null) {
-            unit.nodes().forEach(node -> addLostNode(node, false));
-        }
+        groups.tree().chain().stream()
+                .skip(level)
+                .forEach(unit -> unit.nodes().forEach(node -> addLostNode(node, false)));
         groups.formerNodes().forEach(node -> addLostNode(node, false));
     }
 
@@ -122,12 +125,10 @@ public final class TreeMerge {
                 missed.add(member.address());
             }
         });
-        for (Directory directory : groups.tree().directories()) {
-            for (MissingGroup missing : directory.absent()) {
-                Contact last = missing.last();
-                if (last != null) {
-                    missed.add(last.address());
-                }
+        for (MissingGroup missing : groups.lost()) {
+            Contact last = missing.last();
+            if (last != null) {
+                missed.add(last.address());
             }
         }
         return missed;
@@ -160,14 +161,20 @@ public final class TreeMerge {
         return new TreeMessage.Discovery(response, size(units.size() - 1), units);
     }
 
+    /** Abandons the parent unit without a higher tree to join. Everything else in the old tree counts as lost. */
+    private void giveUp(int level) {
+        LocalGroup parent = groups.at(level);
+        groups.absences().separate(level, parent == null ? 0 : parent.leaderlessNanos());
+        abandon(level);
+    }
+
     /** Abandons the parent unit, which makes this agent's subtree a separate tree. */
     private void abandon(int level) {
         Descriptor unit = groups.tree().unit(level);
         if (unit != null) {
             local.observe(new TreeEvent.Abandoned(level, unit.group()));
-            groups.markMissing(unit.group());
-            groups.leaveUnits(level);
-            groups.tree(groups.tree().upTo(level - 1));
+            groups.absences().depart(level);
+            groups.dropFrom(level);
         }
     }
 
@@ -204,6 +211,10 @@ public final class TreeMerge {
         Descriptor heard = level < chain.size() ? chain.get(level) : null;
         if (known != null && heard != null && heard.group() == known.group() && heard.isAfter(known)) {
             groups.tree(groups.tree().with(groups.intern(heard)));
+            LocalGroup membership = groups.of(heard.group());
+            if (membership != null) {
+                membership.confirmLeader();
+            }
         }
     }
 
@@ -234,12 +245,12 @@ public final class TreeMerge {
             abandon(top.level() + 1);
             joinAbove(top, discovery.chain());
         } else if (equal && fits && !first && !theirs.nodes().isEmpty()) {
-            abandon(top.level() + 1);
+            giveUp(top.level() + 1);
             orders.merge(top, theirs);
         } else if (equal && !fits && first) {
-            abandon(top.level() + 1);
+            giveUp(top.level() + 1);
             groups.foundAbove(new Descriptor(
-                    SplitMix64.next(mine.group() ^ SplitMix64.next(theirs.group())) | 1,
+                    SplitMix64.next(mine.group() ^ local.random().nextLong()) | 1,
                     top.level() + 1,
                     0,
                     1,
@@ -262,9 +273,7 @@ public final class TreeMerge {
      */
     private int size(int level) {
         LocalGroup membership = groups.at(level);
-        int voters = membership == null
-                ? 0
-                : membership.election().configuration().members().size();
+        int voters = membership == null ? 0 : membership.impliedMembers();
         return Math.max(groups.size(level), voters);
     }
 

@@ -18,6 +18,9 @@ public final class Family {
     /** Gathers: requests down the tree, and their merged answers. */
     public static final int GATHER = 5;
 
+    /** Lost groups, seats and the term of the swarm: {@link TopMessage}. */
+    public static final int TOP = 7;
+
     /** Detection of agents of older releases. */
     public static final int LEGACY = 8;
 

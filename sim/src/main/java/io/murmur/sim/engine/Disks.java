@@ -4,6 +4,7 @@ import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.State;
 import java.util.HashMap;
@@ -24,8 +25,15 @@ final class Disks {
      *
      * @param elections the election state of each group; empty in a flat swarm
      * @param group the agent's group, or 0
+     * @param term the highest term of the swarm's leader that it has known
      */
-    record Saved(State state, long incarnation, long lastVersion, Map<Long, HardState> elections, long group) {
+    record Saved(
+            State state,
+            long incarnation,
+            long lastVersion,
+            Map<Long, HardState> elections,
+            long group,
+            SwarmTerm term) {
         /** Returns what a working disk contains for an agent. */
         static Saved of(Agent agent) {
             Hierarchy hierarchy = agent.extension() instanceof Hierarchy tree ? tree : null;
@@ -34,7 +42,10 @@ final class Disks {
                     Objects.requireNonNull(agent.roster().find(agent.id())).incarnation(),
                     agent.lastVersion(),
                     hierarchy == null ? Map.of() : hierarchy.hardStates(),
-                    hierarchy == null ? 0 : hierarchy.persistedGroup());
+                    hierarchy == null ? 0 : hierarchy.persistedGroup(),
+                    hierarchy == null
+                            ? SwarmTerm.NONE
+                            : hierarchy.view().leader().term());
         }
     }
 
@@ -97,6 +108,11 @@ final class Disks {
                 if (writable()) {
                     store.group(next);
                 }
+            }
+
+            @Override
+            public SwarmTerm swarmTerm() {
+                return store.swarmTerm();
             }
 
             private boolean writable() {

@@ -3,6 +3,7 @@ package io.murmur.sim.engine;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Address;
 import java.util.ArrayList;
@@ -19,11 +20,13 @@ final class InMemoryElectionStore implements ElectionStore {
 
     private final Map<Long, HardState> elections = new LinkedHashMap<>();
     private long group;
+    private SwarmTerm swarmTerm = SwarmTerm.NONE;
 
     /** Loads what was on disk when the agent stopped. */
     void restore(Disks.Saved last) {
         elections.putAll(last.elections());
         group = last.group();
+        swarmTerm = last.term();
     }
 
     @Override
@@ -53,6 +56,11 @@ final class InMemoryElectionStore implements ElectionStore {
     @Override
     public void group(long next) {
         group = next;
+    }
+
+    @Override
+    public SwarmTerm swarmTerm() {
+        return swarmTerm;
     }
 
     /** Returns the addresses of some members that an agent considered live when it stopped. */

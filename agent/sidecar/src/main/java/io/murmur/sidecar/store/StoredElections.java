@@ -3,6 +3,7 @@ package io.murmur.sidecar.store;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.Electorate;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Stamp;
@@ -25,6 +26,7 @@ final class StoredElections implements ElectionStore {
     static final int FULL_MAX = 32;
     static final int KNOWN_MAX = 1_024;
     static final String GROUP = "group";
+    private static final String SWARM_TERM = "swarmTerm";
     private static final HardState LOST = HardState.lost(Configuration.NONE);
 
     private final Map<Long, byte[]> groups;
@@ -103,6 +105,25 @@ final class StoredElections implements ElectionStore {
             if (group != group()) {
                 facts.put(GROUP, new RecordWriter().u64(group).toArray());
             }
+        }
+    }
+
+    @Override
+    public SwarmTerm swarmTerm() {
+        synchronized (lock) {
+            RecordReader in = new RecordReader(Bytes.of(facts.getOrDefault(SWARM_TERM, new byte[0])));
+            long group = in.u64();
+            long value = in.u64();
+            return in.isComplete() && value >= 0 ? new SwarmTerm(group, value) : SwarmTerm.NONE;
+        }
+    }
+
+    @Override
+    public void swarmTerm(SwarmTerm term) {
+        synchronized (lock) {
+            facts.put(
+                    SWARM_TERM,
+                    new RecordWriter().u64(term.group()).u64(term.value()).toArray());
         }
     }
 

@@ -1,0 +1,163 @@
+package io.murmur.hierarchical.group;
+
+import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.Directory;
+import io.murmur.hierarchical.tree.Loss;
+import io.murmur.hierarchical.tree.MissingGroup;
+import io.murmur.protocol.host.AgentContext;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What an agent knows about the parts of the swarm that it cannot reach. Allocates nothing until a part is lost. */
+public final class Absences {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    /** A loss reaches the top's nodes within this many report intervals, plus one for each level in between. */
+    private static final int SPREAD_REPORTS = 3;
+
+    private final AgentContext local;
+    private final LocalGroups groups;
+    private final FormationSettings settings;
+    private @Nullable LostGroups losses;
+    private @Nullable Witness witness;
+
+    Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
+        this.local = local;
+        this.groups = groups;
+        this.settings = settings;
+    }
+
+    /** Returns the replica of the swarm's lost groups, creating it if necessary. */
+    public LostGroups losses() {
+        if (losses == null) {
+            losses = new LostGroups(local, groups, settings.forgetMillis());
+        }
+        return losses;
+    }
+
+    /** Returns the replica, or null if no group was ever lost. */
+    public @Nullable LostGroups lossesOrNull() {
+        return losses;
+    }
+
+    private Witness witness() {
+        if (witness == null) {
+            witness = new Witness(local, groups);
+        }
+        return witness;
+    }
+
+    /** Returns the lost groups, with those that only a directory lists because its leader is of release 0.2. */
+    List<MissingGroup> lost() {
+        List<MissingGroup> known = losses == null ? List.of() : losses.lost();
+        Stream<MissingGroup> unlisted = groups.tree().directories().stream()
+                .flatMap(directory -> directory.absent().stream())
+                .filter(absent -> find(absent) == null);
+        return Stream.concat(known.stream(), unlisted).toList();
+    }
+
+    /** Returns the record that stands for a directory's absent group, or null if there is only an earlier one. */
+    private @Nullable Loss find(MissingGroup absent) {
+        Loss loss = losses == null ? null : losses.find(absent.group());
+        boolean outdated = loss != null && loss.state() == Loss.State.FOUND && loss.atMillis() < absent.sinceMillis();
+        return outdated ? null : loss;
+    }
+
+    /** The top counts all lost groups. A lower unit counts its own until the top must have learned of them. */
+    int missing(int level) {
+        int below = groups.tree().top() - level;
+        long sinceMillis = local.nowMillis() - (SPREAD_REPORTS + below) * settings.reportNanos() / NANOS_PER_MILLI;
+        Directory directory = groups.tree().directory(level);
+        int missing = below == 0 && losses != null ? losses.lost().size() : 0;
+        for (MissingGroup absent : directory == null ? List.<MissingGroup>of() : directory.absent()) {
+            Loss loss = find(absent);
+            missing += loss == null || (below > 0 && loss.isLost() && loss.atMillis() >= sinceMillis) ? 1 : 0;
+        }
+        return missing;
+    }
+
+    /** Records that a group of this agent was split or merged, or that its top unit was dropped. */
+    public void dissolved(long group) {
+        witness().dissolved(group);
+    }
+
+    /** Records that this agent is about to leave its groups from a level upwards, which have no reachable leader. */
+    public void depart(int level) {
+        LocalGroup own = groups.at(0);
+        if (level == 0 && own != null) {
+            witness().leftGroup(own.group(), own.election().configuration());
+        }
+        for (int at = Math.max(1, level); at <= groups.tree().top(); at++) {
+            Directory directory = directoryOfChain(at);
+            if (directory != null) {
+                witness().leftUnit(directory);
+            }
+        }
+    }
+
+    private @Nullable Directory directoryOfChain(int level) {
+        Directory directory = groups.tree().directory(level);
+        Descriptor unit = groups.tree().unit(level);
+        return directory != null && unit != null && directory.unit() == unit.group() ? directory : null;
+    }
+
+    /**
+     * Records everything beyond this agent's group at {@code level - 1} as lost: the other groups of each unit above,
+     * or the unit itself where its directory is unknown.
+     */
+    public void separate(int level, long leaderlessNanos) {
+        long sinceMillis = local.nowMillis() - leaderlessNanos / NANOS_PER_MILLI;
+        List<Descriptor> chain = groups.tree().chain();
+        for (int at = level; at < chain.size(); at++) {
+            Directory directory = at == 0 ? null : directoryOfChain(at);
+            if (directory == null || directory.size() == 0) {
+                markSeparated(chain.get(at), sinceMillis);
+                continue;
+            }
+            adopt(directory);
+            for (int i = 0; i < directory.size(); i++) {
+                if (directory.at(i).group() != chain.get(at - 1).group()) {
+                    markSeparated(directory.at(i), sinceMillis);
+                }
+            }
+        }
+    }
+
+    private void markSeparated(Descriptor group, long sinceMillis) {
+        losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, group.node(0)));
+    }
+
+    /** Records a directory's absent groups as lost, unless they are known. */
+    public void adopt(Directory directory) {
+        for (MissingGroup absent : directory.absent()) {
+            if (find(absent) == null) {
+                losses().merge(Loss.silent(absent));
+            }
+        }
+    }
+
+    /**
+     * Resolves the lost groups that this agent is in, or was in when they ended.
+     *
+     * @param reach the highest level with a reachable leader
+     */
+    public void resolve(int reach) {
+        LostGroups known = losses;
+        if (known == null) {
+            return;
+        }
+        known.expire();
+        if (reach < groups.tree().top()) {
+            return; // the chain may be stale
+        }
+        long slackMillis = (settings.vanishedNanos() + settings.orphanNanos()) / NANOS_PER_MILLI;
+        for (MissingGroup missing : known.lost()) {
+            Loss loss = known.find(missing.group());
+            if (witness != null && loss != null && loss.isLost() && witness.resolve(loss, known, slackMillis)) {
+                groups.markMissing(loss.group());
+            }
+        }
+        groups.tree().chain().forEach(group -> known.markFound(group.group()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.murmur.hierarchical.group;
+
+import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.host.AgentContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A view of the highest {@link SwarmTerm} that an agent has known. No agent acts for the swarm until its term covers
+ * that one.
+ */
+public record KnownTerm(AgentContext local, LocalGroups groups) {
+    /** Adopts the term of a top group's leader, if it may follow the known one. */
+    public void observe(SwarmTerm term) {
+        if (term.value() > 0 && term.covers(groups.swarmTerm())) {
+            groups.confirmSwarmTerm(term);
+        }
+    }
+
+    /** Adopts the term of the top group's election, if this agent leads it or knows that it is the top. */
+    public void observeElection() {
+        LocalGroup top = top();
+        if (top != null
+                && top.isLed()
+                && (top.acts() || top.group() == groups.swarmTerm().group())) {
+            observe(top.swarmTerm());
+        }
+    }
+
+    /** Adopts a term that another agent has known. */
+    public void raiseFloor(SwarmTerm floor) {
+        groups.swarmTerm(groups.swarmTerm().max(floor));
+    }
+
+    /** Returns this agent's membership of the top group, or null. */
+    public @Nullable LocalGroup top() {
+        Descriptor unit = groups.tree().unit(groups.tree().top());
+        return unit == null ? null : groups.of(unit.group());
+    }
+
+    /** Returns whether a group's term may follow the known one. */
+    public boolean isCovered(LocalGroup top) {
+        return top.swarmTerm().covers(groups.swarmTerm());
+    }
+
+    /** Moves the election of a top group, which this agent leads or has just founded, above the known term. */
+    public void raise(LocalGroup top) {
+        if (isCovered(top)) {
+            return;
+        }
+        SwarmTerm before = top.swarmTerm();
+        SwarmTerm next = before.raisedAbove(groups.swarmTerm());
+        top.election().raiseTerm(local.nowNanos(), next.value());
+        if (next.generation() > before.generation()) {
+            local.observe(new TopEvent.GenerationBegan(top.level(), next));
+        }
+    }
+}

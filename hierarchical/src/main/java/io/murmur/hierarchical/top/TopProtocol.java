@@ -1,0 +1,262 @@
+package io.murmur.hierarchical.top;
+
+import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.group.KnownTerm;
+import io.murmur.hierarchical.group.LocalGroup;
+import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.group.LostGroups;
+import io.murmur.hierarchical.group.Seats;
+import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.report.Summaries;
+import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.Directory;
+import io.murmur.hierarchical.tree.Loss;
+import io.murmur.hierarchical.tree.MissingGroup;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.wire.TopCodec;
+import io.murmur.hierarchical.wire.TopMessage;
+import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramReader;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Dispatches the messages and ticks that concern lost groups, seats and the swarm's term. */
+public final class TopProtocol {
+    private final AgentContext local;
+    private final HierarchySettings settings;
+    private final LocalGroups groups;
+    private final Summaries summaries;
+    private final Backoff floors = new Backoff();
+    /** The offers in the small units that this agent leads. */
+    private List<SeatOffers> offers = List.of();
+
+    private @Nullable LossSync sync;
+    private @Nullable TopDuties duties;
+    private @Nullable Farewells farewells;
+
+    public TopProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups, Summaries summaries) {
+        this.local = local;
+        this.settings = settings;
+        this.groups = groups;
+        this.summaries = summaries;
+    }
+
+    /** Returns whether a follower has anything to do here. Most never have. */
+    public static boolean isNeeded(LocalGroups groups, int reach) {
+        return groups.losses() != null || isAheadOfTop(groups, reach);
+    }
+
+    private static boolean isAheadOfTop(LocalGroups groups, int reach) {
+        Descriptor top =
+                reach < 0 || reach != groups.tree().top() ? null : groups.tree().unit(reach);
+        return top != null && top.term() > 0 && !SwarmTerm.of(top).covers(groups.swarmTerm());
+    }
+
+    /**
+     * Runs once per report interval, after the agent has maintained its groups and reported.
+     *
+     * @param reach the highest level with a reachable leader, or -1
+     */
+    public void tick(int reach) {
+        int level = 0;
+        for (LocalGroup led = groups.at(0); led != null && led.leads(); led = groups.at(++level)) {
+            if (level > 0) {
+                reconcile(level);
+                fillSeats(led);
+            }
+        }
+        if (!offers.isEmpty()) {
+            offers = offers.stream().filter(each -> led(each.unit()) != null).toList();
+        }
+        if (groups.losses() != null) {
+            groups.absences().resolve(reach);
+        }
+        if (level > 0 && duties == null) {
+            duties = new TopDuties(local, groups, settings.formation());
+        }
+        LocalGroup followed = groups.at(level);
+        if (followed != null) {
+            inform(followed, reach);
+        }
+        if (duties != null) {
+            duties.tick();
+        }
+    }
+
+    private @Nullable LocalGroup led(long unit) {
+        LocalGroup membership = groups.of(unit);
+        return membership != null && membership.leads() ? membership : null;
+    }
+
+    /** Makes a led unit's directory agree with the lost groups. */
+    private void reconcile(int level) {
+        Directory directory = groups.tree().directory(level);
+        if (directory == null || (directory.absent().isEmpty() && groups.losses() == null)) {
+            return;
+        }
+        groups.absences().adopt(directory);
+        LostGroups losses = groups.absences().losses();
+        Directory next = directory;
+        for (MissingGroup absent : directory.absent()) {
+            Loss loss = losses.find(absent.group());
+            next = loss == null || loss.isLost() ? next : next.without(absent.group());
+        }
+        long own = groups.tree().chain().get(level - 1).group();
+        for (int i = 0; i < directory.size(); i++) {
+            long group = directory.at(i).group();
+            if (group != own && losses.isGone(group)) {
+                next = next.without(group);
+                summaries.reports(level).forget(group);
+            }
+        }
+        if (next.digest() != directory.digest()) {
+            groups.tree(groups.tree().with(next));
+        }
+    }
+
+    private void fillSeats(LocalGroup unit) {
+        SeatOffers open = offers(unit.group());
+        if (open == null && groups.size(unit.level()) < Seats.VOTERS_MIN) {
+            open = new SeatOffers(local, groups, unit.group());
+            offers = Stream.concat(offers.stream(), Stream.of(open)).toList();
+        }
+        if (open != null) {
+            open.tick(unit);
+        }
+    }
+
+    private @Nullable SeatOffers offers(long unit) {
+        return offers.stream().filter(each -> each.unit() == unit).findFirst().orElse(null);
+    }
+
+    /** Sends the leader the lost groups that it lacks, and a term that the top has yet to exceed. */
+    private void inform(LocalGroup followed, int reach) {
+        Contact leader = followed.isLed() ? followed.leader() : null;
+        if (leader != null && groups.losses() != null) {
+            sync().sendToLeader(followed, leader);
+        }
+        if (leader == null || !isAheadOfTop(groups, reach)) {
+            floors.reset();
+        } else if (floors.attempt()) {
+            local.send(leader.address(), TopCodec.wrap(new TopMessage.TermFloor(groups.swarmTerm())));
+        }
+    }
+
+    /** Handles a valid report, while this agent knows of losses. */
+    public void onReport(TreeMessage.Report report, long from, Reply reply) {
+        if (led(report.group()) == null) {
+            return;
+        }
+        Descriptor group = report.self();
+        if (group != null) {
+            groups.absences().losses().markFound(group.group());
+            groups.absences().losses().markFound(report.replaced());
+        }
+        sync().sendToMember(report, from, reply);
+    }
+
+    /** Handles a message. Returns why it is rejected, or null. */
+    public TreeEvent.@Nullable Reason receive(Bytes body, DatagramReader datagram, Reply reply) {
+        long from = datagram.sender();
+        return switch (TopCodec.read(body)) {
+            case null -> TreeEvent.Reason.MALFORMED;
+            case TopMessage.Farewell(long group) -> onFarewell(group, datagram);
+            case TopMessage.SeatResponse response -> onSeatResponse(response, from);
+            case TopMessage.LossesAck ack -> sync != null && sync.receive(ack, from) ? null : TreeEvent.Reason.UNASKED;
+            case TopMessage _ when !isNeighbour(from) -> TreeEvent.Reason.STRANGER;
+            case TopMessage.Losses page -> {
+                sync().receive(page, from, reply);
+                yield null;
+            }
+            case TopMessage.SeatOffer(int level, long unit) -> {
+                boolean accepted = groups.seats().take(level, unit, from);
+                groups.addresses().put(from, reply.to());
+                reply.addUrgent(TopCodec.wrap(new TopMessage.SeatResponse(unit, accepted)));
+                yield null;
+            }
+            case TopMessage.TermFloor(SwarmTerm floor) -> {
+                new KnownTerm(local, groups).raiseFloor(floor);
+                yield null;
+            }
+        };
+    }
+
+    /** Returns whether an agent is a member of this agent's group or of a unit above it. */
+    private boolean isNeighbour(long agent) {
+        for (int level = 0; level <= groups.tree().top(); level++) {
+            LocalGroup membership = groups.at(level);
+            if (groups.tree().member(level, agent) != null
+                    || (membership != null && membership.election().leader() == agent)) {
+                return true;
+            }
+        }
+        return local.roster().find(agent) != null;
+    }
+
+    private TreeEvent.@Nullable Reason onSeatResponse(TopMessage.SeatResponse response, long from) {
+        SeatOffers open = offers(response.unit());
+        LocalGroup unit = led(response.unit());
+        return open != null && unit != null && open.receive(response, from, unit) ? null : TreeEvent.Reason.UNASKED;
+    }
+
+    /** Accepts the announcement from a member of the group, or from a node of the unit. */
+    private TreeEvent.@Nullable Reason onFarewell(long group, DatagramReader datagram) {
+        for (Directory directory : groups.tree().directories()) {
+            Descriptor listed = directory.find(group);
+            if (listed != null && datagram.group() != group && listed.numberOf(datagram.sender()) < 0) {
+                return TreeEvent.Reason.STRANGER;
+            }
+            if (listed != null) {
+                groups.absences().losses().markGone(group);
+                LocalGroup unit = led(directory.unit());
+                if (unit != null) {
+                    reconcile(unit.level());
+                    groups.updateMembers(unit);
+                }
+                return null;
+            }
+        }
+        LostGroups losses = groups.losses();
+        return losses != null && losses.isGone(group) ? null : TreeEvent.Reason.FOREIGN_GROUP;
+    }
+
+    /** Forgets a lost group throughout the swarm. Returns false if this agent does not know it as lost. */
+    public boolean forget(long group) {
+        boolean lost = groups.lost().stream().anyMatch(missing -> missing.group() == group);
+        if (lost) {
+            groups.absences().losses().markGone(group);
+        }
+        return lost;
+    }
+
+    /** Returns whether no unit depends on this leaving agent's vote any more. */
+    public boolean mayStop() {
+        for (int level = 1; level <= groups.highest(); level++) {
+            LocalGroup membership = groups.at(level);
+            if (membership != null && membership.election().configuration().contains(local.id())) {
+                return false;
+            }
+        }
+        return groups.heldSeats().stream().noneMatch(LocalGroup::isLed); // a removed voter gets no heartbeats
+    }
+
+    /** Starts or continues to announce the groups that end with this agent's departure. */
+    public void sayFarewell() {
+        if (farewells == null) {
+            farewells = new Farewells(local, groups);
+        }
+        farewells.fire();
+    }
+
+    private LossSync sync() {
+        if (sync == null) {
+            sync = new LossSync(local, groups.absences().losses());
+        }
+        return sync;
+    }
+}

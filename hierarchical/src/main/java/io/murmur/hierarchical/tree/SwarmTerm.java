@@ -1,0 +1,61 @@
+package io.murmur.hierarchical.tree;
+
+/**
+ * A term of the swarm's leader: a generation and a term, neither of which decreases. Both are digits of the top
+ * group's election term, so the election persists and replicates them, also among agents that know no generations.
+ *
+ * @param group the top group whose election has this term; 0 if several have reached the generation
+ * @param value the election's term: the generation times {@value #GENERATION}, plus the term
+ */
+public record SwarmTerm(long group, long value) {
+    /** The value of one generation. Decimal, so that people can read both parts of an election's term. */
+    public static final long GENERATION = 1_000_000_000L;
+
+    /** The term of an agent that has never known a leader of the swarm. */
+    public static final SwarmTerm NONE = new SwarmTerm(0, 0);
+
+    public SwarmTerm {
+        if (value < 0) {
+            throw new IllegalArgumentException("a term must not be negative: " + value);
+        }
+    }
+
+    /** Returns the term in which the leader of a top group wrote its descriptor. */
+    public static SwarmTerm of(Descriptor top) {
+        return new SwarmTerm(top.group(), top.term());
+    }
+
+    public long generation() {
+        return value / GENERATION;
+    }
+
+    public long term() {
+        return value % GENERATION;
+    }
+
+    /** Returns whether this term may follow another: no part is lower, and another group has a higher generation. */
+    public boolean covers(SwarmTerm other) {
+        boolean sameGeneration = generation() == other.generation() && group == other.group;
+        return other.value == 0 || (term() >= other.term() && (sameGeneration || generation() > other.generation()));
+    }
+
+    /** Returns the higher of each part. */
+    public SwarmTerm max(SwarmTerm other) {
+        if (covers(other)) {
+            return this;
+        }
+        if (other.covers(this)) {
+            return other;
+        }
+        SwarmTerm later = generation() > other.generation() ? this : other;
+        return new SwarmTerm(
+                generation() == other.generation() ? 0 : later.group,
+                later.generation() * GENERATION + Math.max(term(), other.term()));
+    }
+
+    /** Returns the next term of the same group that covers {@code floor}. */
+    public SwarmTerm raisedAbove(SwarmTerm floor) {
+        long generation = Math.max(generation(), floor.generation() + (floor.group == group ? 0 : 1));
+        return new SwarmTerm(group, generation * GENERATION + Math.max(term(), floor.term()) + 1);
+    }
+}

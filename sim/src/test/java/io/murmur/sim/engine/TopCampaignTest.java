@@ -1,0 +1,39 @@
+package io.murmur.sim.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@link TreeChurn} for many seeds: {@code -Dcampaign.trees} of them, from {@code -Dcampaign.first}. */
+@Tag("campaign")
+class TopCampaignTest {
+    @Test
+    void everyRunEndsAsOneTreeWithOneLeaderAndAllWrites() {
+        long first = Long.getLong("campaign.first", 1);
+        int runs = Integer.getInteger("campaign.trees", 1_000);
+        List<String> failures = LongStream.range(first, first + runs)
+                .parallel()
+                .mapToObj(TopCampaignTest::failure)
+                .flatMap(Optional::stream)
+                .toList();
+        failures.forEach(System.out::println);
+        assertEquals(
+                List.of(),
+                failures.stream().flatMap(failure -> failure.lines().limit(1)).toList());
+    }
+
+    private static Optional<String> failure(long seed) {
+        try {
+            new TreeChurn(seed, EventSink.none()).run();
+            return Optional.empty();
+        } catch (AssertionError failed) {
+            return Optional.of(String.valueOf(failed.getMessage()));
+        } catch (RuntimeException crashed) {
+            throw new IllegalStateException("seed " + seed, crashed);
+        }
+    }
+}
