@@ -5,6 +5,7 @@ import io.murmur.hierarchical.bridge.FlatBridge;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.facts.FactIndex;
+import io.murmur.hierarchical.facts.FactKeeper;
 import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.gather.Gather;
 import io.murmur.hierarchical.gather.GatherContext;
@@ -56,6 +57,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
     private final FactIndex facts;
+    private final FactKeeper keeper;
     private final @Nullable Decisions decisions;
     /** Null while no gather involves this agent. */
     private @Nullable Gather gather;
@@ -97,6 +99,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
         this.settings = settings;
         this.groups = new LocalGroups(local, settings, store, interner, tree);
         this.facts = new FactIndex(interner);
+        this.keeper = new FactKeeper(local, groups);
         this.moves = new GroupMoves(local, settings, groups);
         this.treeProtocol = new TreeProtocol(local, settings, groups, moves);
         this.dissemination = new TreeDissemination(local, settings.spread(), settings.intervalNanos(), groups);
@@ -231,6 +234,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
         } else if (groups.at(0) == null) {
             groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
         }
+        keeper.start();
         scheduleTick(
                 (long) (local.random().nextDouble() * settings.formation().reportNanos())); // stagger the agents' ticks
     }
@@ -243,6 +247,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     @Override
     public boolean entersGroup(long group) {
         groups.join(group, Configuration.NONE);
+        keeper.onJoined();
         return true;
     }
 
@@ -387,8 +392,18 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     }
 
     @Override
+    public boolean accepts(Entry entry) {
+        return !keeper.isForeign(entry) || hasLegacyMembers();
+    }
+
+    @Override
+    public void onEntryWritten(Entry entry) {
+        keeper.onWritten(entry);
+    }
+
+    @Override
     public void onEntryApplied(Entry entry) {
-        facts.onEntry(entry);
+        keeper.onApplied(entry);
         treeProtocol.legacy().onEntryApplied(entry);
         if (bridge != null) {
             bridge.onEntryApplied(entry);
@@ -427,6 +442,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
         }
         treeProtocol.tick();
         treeProtocol.legacy().tick();
+        keeper.tick(hasLegacyMembers());
         local.limiter().reserveForElection(!groups.areLed());
         scheduleTick(local.random().jittered(settings.formation().reportNanos()));
     }

@@ -4,36 +4,28 @@ import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps {@link Facts} in step with an agent's state, which is ordered by key hash and would take a full scan. It
- * decodes nothing until it is first read, because most agents never answer for their group.
+ * decodes nothing until it is read, because most agents never answer for their group. Not thread-safe.
  */
 public final class FactIndex {
     private final ValueInterner interner;
-    private @Nullable Facts facts;
-    /** The entries against which the facts were last checked. */
-    private @Nullable Trie<Entry> checked;
+    private Facts facts = Facts.NONE;
+    /** The entries that the facts were decoded from. */
+    private Trie<Entry> decoded = Trie.empty();
 
     public FactIndex(ValueInterner interner) {
         this.interner = interner;
     }
 
-    /** Records an entry that was applied to the state. */
-    public void onEntry(Entry entry) {
-        if (facts != null) {
-            facts = facts.with(entry);
-        }
-    }
-
-    /** Returns the facts in the agent's state. Entries can leave a state without an event, so this checks for that. */
-    @SuppressWarnings("ReferenceEquality") // tries are immutable
+    /** Returns the facts in a state. The cost is proportional to what has changed since the last call. */
+    @SuppressWarnings("ReferenceEquality") // tries and facts are immutable
     public Facts current(State state) {
-        if (facts == null || checked != state.trie()) {
-            checked = state.trie();
-            facts = interner.intern(
-                    facts == null ? Facts.of(checked) : facts.retain(entry -> entry.equals(state.get(entry.key()))));
+        if (decoded != state.trie()) {
+            Facts next = facts.after(decoded, state.trie());
+            facts = next == facts ? facts : interner.intern(next);
+            decoded = state.trie();
         }
         return facts;
     }

@@ -1,12 +1,13 @@
 package io.murmur.hierarchical.facts;
 
+import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +32,11 @@ public final class Facts {
     public static Facts of(Iterable<Entry> entries) {
         SortedMap<Long, List<Entry>> byOwner = new TreeMap<>();
         for (Entry entry : entries) {
-            if (entry.kind() == Kind.INLINE && FactNames.of(entry) != null) {
+            if (isFact(entry)) {
                 byOwner.computeIfAbsent(entry.owner(), _ -> new ArrayList<>()).add(entry);
             }
         }
-        List<MemberFacts> members = new ArrayList<>();
-        byOwner.forEach((owner, owned) -> members.add(MemberFacts.of(owner, owned)));
-        return members.isEmpty()
-                ? NONE
-                : new Facts(
-                        List.copyOf(members),
-                        members.stream().mapToLong(MemberFacts::fingerprint).sum());
+        return NONE.with(byOwner);
     }
 
     /** Returns an agent's facts, or {@link MemberFacts#NONE}. */
@@ -55,35 +50,48 @@ public final class Facts {
         return members;
     }
 
-    /** Returns these facts after an entry was applied to the state. */
-    public Facts with(Entry entry) {
-        if (FactNames.of(entry) == null) {
-            return this;
-        }
-        MemberFacts before = get(entry.owner());
-        List<Entry> entries = new ArrayList<>(before.entries());
-        entries.removeIf(old -> old.key().equals(entry.key()));
-        if (entry.kind() == Kind.INLINE) {
-            entries.add(entry);
-        }
-        int index = indexOf(entry.owner());
-        MemberFacts after = MemberFacts.of(entry.owner(), entries);
-        List<MemberFacts> next = new ArrayList<>(members);
-        if (index >= 0) {
-            next.remove(index);
-        }
-        if (!entries.isEmpty()) {
-            next.add(index < 0 ? -index - 1 : index, after);
-        }
-        return new Facts(List.copyOf(next), fingerprint - before.fingerprint() + after.fingerprint());
+    /** Returns the facts in {@code now}, given that these are the facts in {@code before}. */
+    Facts after(Trie<Entry> before, Trie<Entry> now) {
+        SortedMap<Long, List<Entry>> changed = new TreeMap<>();
+        now.forEachMissing(before, removed -> {
+            if (isFact(removed)) {
+                changed.computeIfAbsent(removed.owner(), this::entriesOf).remove(removed);
+            }
+        });
+        before.forEachMissing(now, added -> {
+            if (isFact(added)) {
+                changed.computeIfAbsent(added.owner(), this::entriesOf).add(added);
+            }
+        });
+        return changed.isEmpty() ? this : with(changed);
     }
 
-    /** Returns these facts without the entries that fail a test. */
-    public Facts retain(Predicate<Entry> kept) {
-        List<Entry> all =
-                members.stream().flatMap(member -> member.entries().stream()).toList();
-        List<Entry> rest = all.stream().filter(kept).toList();
-        return rest.size() == all.size() ? this : of(rest);
+    private static boolean isFact(Entry entry) {
+        return entry.kind() == Kind.INLINE && FactNames.of(entry) != null;
+    }
+
+    private List<Entry> entriesOf(long owner) {
+        return new ArrayList<>(get(owner).entries());
+    }
+
+    /** Returns these facts with all entries of some agents replaced. */
+    private Facts with(SortedMap<Long, List<Entry>> byOwner) {
+        List<MemberFacts> next = new ArrayList<>(members.size() + byOwner.size());
+        long sum = fingerprint;
+        int copied = 0;
+        for (Map.Entry<Long, List<Entry>> owned : byOwner.entrySet()) {
+            int index = indexOf(owned.getKey());
+            int end = index < 0 ? -index - 1 : index;
+            next.addAll(members.subList(copied, end));
+            copied = index < 0 ? end : end + 1;
+            sum -= index < 0 ? 0 : members.get(index).fingerprint();
+            if (!owned.getValue().isEmpty()) {
+                next.add(MemberFacts.of(owned.getKey(), owned.getValue()));
+                sum += next.getLast().fingerprint();
+            }
+        }
+        next.addAll(members.subList(copied, members.size()));
+        return new Facts(List.copyOf(next), sum);
     }
 
     private int indexOf(long owner) {

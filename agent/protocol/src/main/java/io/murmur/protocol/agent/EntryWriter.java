@@ -59,7 +59,8 @@ final class EntryWriter {
     void write(PendingActions.Write pending) {
         byte[] key = pending.key().toArray();
         Bytes value = pending.value();
-        Outcome _ = value == null ? delete(key, Scope.SWARM, null) : put(key, value.toArray(), Scope.SWARM, null);
+        Outcome _ =
+                value == null ? delete(key, pending.scope(), null) : put(key, value.toArray(), pending.scope(), null);
     }
 
     Outcome put(byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {

@@ -137,6 +137,7 @@ public final class EntryMerger {
         if (convergence != null) {
             convergence.applied(entry, local.nowNanos());
         }
+        extension.onEntryWritten(entry);
         extension.onEntryApplied(entry);
         trackExpiry(entry);
         local.observe(new Event.EntryWritten(entry, context));
@@ -221,6 +222,9 @@ public final class EntryMerger {
         }
         if (!entry.isAuthorised()) {
             return IgnoreReason.FORGED;
+        }
+        if (!extension.accepts(entry)) {
+            return IgnoreReason.OUT_OF_SCOPE;
         }
         if (watermarks.overtaken(entry, theirWatermark)) {
             return IgnoreReason.BEHIND_WATERMARK;

@@ -204,7 +204,12 @@ public final class AgentContext {
      * @param value null to delete the key
      */
     public void write(Bytes key, @Nullable Bytes value) {
-        pending().entries().add(new PendingActions.Write(key, value));
+        write(key, value, Scope.SWARM);
+    }
+
+    /** Queues a write in any scope. */
+    public void write(Bytes key, @Nullable Bytes value, Scope scope) {
+        pending().entries().add(new PendingActions.Write(key, value, scope));
     }
 
     public State state() {

@@ -37,6 +37,14 @@ public interface Extension {
     /** Handles a message of this protocol. The entries in its datagram are already merged. */
     default void receive(Bytes body, DatagramReader datagram, Reply reply) {}
 
+    /** Returns whether to accept a received entry. All members of a group must eventually decide alike. */
+    default boolean accepts(Entry entry) {
+        return true;
+    }
+
+    /** Called for every replicated local write, before {@link #onEntryApplied}. */
+    default void onEntryWritten(Entry entry) {}
+
     /** Called for every entry that is applied to the state, whether local or received. */
     default void onEntryApplied(Entry entry) {}
 

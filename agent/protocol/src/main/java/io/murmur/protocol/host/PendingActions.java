@@ -1,6 +1,7 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ public final class PendingActions {
      *
      * @param value null to delete the key
      */
-    public record Write(Bytes key, @Nullable Bytes value) {}
+    public record Write(Bytes key, @Nullable Bytes value, Scope scope) {}
 
     public List<Member> claims() {
         return claims;

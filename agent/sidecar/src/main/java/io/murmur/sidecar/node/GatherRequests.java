@@ -39,16 +39,11 @@ final class GatherRequests implements Observer {
 
     @Override
     public void event(Event event) {
-        switch (event) {
-            case Event.EntryWritten written -> flatFacts.onEntry(written.entry());
-            case Event.EntryApplied applied -> flatFacts.onEntry(applied.entry());
-            case GatherEvent.Completed<?> completed -> {
-                CompletableFuture<Gathered<?>> waiting = pending.get(completed.number());
-                if (waiting != null) {
-                    waiting.complete(completed.result());
-                }
+        if (event instanceof GatherEvent.Completed<?> completed) {
+            CompletableFuture<Gathered<?>> waiting = pending.get(completed.number());
+            if (waiting != null) {
+                waiting.complete(completed.result());
             }
-            default -> {}
         }
     }
 }
