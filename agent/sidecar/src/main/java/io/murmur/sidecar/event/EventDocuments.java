@@ -3,6 +3,7 @@ package io.murmur.sidecar.event;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.http.Encodings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,16 +59,26 @@ public final class EventDocuments {
      * The responses to a query.
      *
      * @param name the query's name
-     * @param asked the number of agents expected to respond; absent if this agent does not know them all
+     * @param asked the number of agents expected to respond; absent if the count is partial, or a tree was sampled
      * @param answered the number of agents that responded in time
      * @param answers the responses, sorted by agent name
+     * @param matching the number of live agents that the query is for, within the coverage
+     * @param oneIn one in this many of them was asked to respond; 1 unless they are more than 1,000
+     * @param coverage whom the count of agents covers
      */
-    public record QueryDocument(String name, @Nullable Integer asked, int answered, List<ReplyDocument> answers) {}
+    public record QueryDocument(
+            String name,
+            @Nullable Integer asked,
+            int answered,
+            List<ReplyDocument> answers,
+            int matching,
+            int oneIn,
+            @Nullable CoverageDocument coverage) {}
 
     /**
      * One agent's response to a query.
      *
-     * @param agent the agent's name; absent if it is in another group
+     * @param agent the agent's name; absent if its group did not respond to the request for names
      * @param id the agent's id
      * @param answer the response as text; absent if it is not UTF-8
      * @param answerBase64 the response in Base64; present only if it is not UTF-8

@@ -64,6 +64,11 @@ final class HandlerQueue implements AutoCloseable {
 
     private void run(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> onSuccess) {
         resetIfDrained();
+        if (System.currentTimeMillis() > occurrence.expiryMillis()) {
+            runs.add(HandlerOutcome.DROPPED);
+            LOG.log(Level.INFO, "{0} was not run: the query had ended, or the clocks differ", title(handler));
+            return;
+        }
         try {
             CommandRun.Result result = CommandRun.of(handler, occurrence);
             if (result.code() == 0) {

@@ -13,6 +13,7 @@ import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Version;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
@@ -37,6 +38,9 @@ public final class Handlers implements Observer, AutoCloseable {
      * Members that appear this soon after the agent becomes ready were already in the swarm, and do not count as joins.
      */
     private static final long INITIAL_SYNC_NANOS = 1_000_000_000;
+
+    /** The age of a query is measured across two clocks, which may differ by this much. */
+    private static final long SKEW_MILLIS = 2_000;
 
     private final Map<QueueKey, HandlerQueue> queues = new HashMap<>();
     private @Nullable Long readyNanos;
@@ -183,7 +187,11 @@ public final class Handlers implements Observer, AutoCloseable {
         if (inquiry == null) {
             trigger(new Occurrence(HandlerTrigger.EVENT, event.name(), fields(event, entry)));
         } else if (inquiry.selects(running.self().id())) {
-            answer(running, inquiry, new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry)));
+            long expiryMillis = Version.millis(entry.version()) + inquiry.timeoutMillis() + SKEW_MILLIS;
+            answer(
+                    running,
+                    inquiry,
+                    new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry), expiryMillis));
         }
     }
 

@@ -19,12 +19,18 @@ import java.util.Map;
  *
  * @param name the name of the event or query; otherwise empty
  * @param fields in output order
+ * @param expiryMillis the wall-clock time after which no handler may start for it
  */
-record Occurrence(HandlerTrigger on, String name, Map<String, String> fields) {
+record Occurrence(HandlerTrigger on, String name, Map<String, String> fields, long expiryMillis) {
     /** The user-supplied field. It may be long and contain any character, so it is not exported as a variable. */
     static final String PAYLOAD = "payload";
 
     private static final String PREFIX = "MURMUR_";
+
+    /** Creates an occurrence that never expires. */
+    Occurrence(HandlerTrigger on, String name, Map<String, String> fields) {
+        this(on, name, fields, Long.MAX_VALUE);
+    }
 
     static Occurrence of(HandlerTrigger on, Map<String, String> fields) {
         return new Occurrence(on, "", fields);

@@ -1,10 +1,19 @@
 package io.murmur.sidecar.event;
 
+import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.Page;
+import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
 import io.murmur.sidecar.event.EventDocuments.ReplyDocument;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.gather.Covered;
+import io.murmur.sidecar.gather.GatherRequest;
+import io.murmur.sidecar.gather.MemberFinder;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
@@ -21,7 +30,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends queries from this agent and collects the responses. */
@@ -36,10 +47,14 @@ final class QueryRequests {
     /** A larger swarm is sampled down to about this many agents, so that the responses do not flood this one. */
     private static final int RESPONDERS_MAX = 1_000;
 
+    /** The count precedes the query, so it adds to the caller's wait. */
+    private static final GatherRequest COUNT = new GatherRequest(false, Duration.ofSeconds(2));
+
     private final Node node;
     private final EventRequests events;
     private final Counts counts;
     private final Audience.Tags tags;
+    private final MemberFinder finder;
     private final SecureRandom random = new SecureRandom();
 
     QueryRequests(Node node, EventRequests events, Counts counts, Audience.Tags tags) {
@@ -47,28 +62,77 @@ final class QueryRequests {
         this.node = node;
         this.events = events;
         this.counts = counts;
+        this.finder = new MemberFinder(node);
     }
+
+    /**
+     * The agents that a query is for.
+     *
+     * @param known as many of them as the count listed
+     * @param matching their number, as far as the count covers the swarm
+     */
+    private record Targets(List<Member> known, int matching, CoverageDocument coverage) {}
 
     ApiResponse query(ApiRequest request) throws ApiException {
         int withinMillis = (int) request.duration(WITHIN).toMillis();
         Audience audience = TagRoutes.audience(request);
-        List<Member> known = known(audience);
-        int live = node.config().hierarchical() ? counts.count(null).live() : known.size();
-        int oneOf = Math.max(1, Math.ceilDiv(live, RESPONDERS_MAX));
-        QueryHeader inquiry = new QueryHeader(node.self().address(), random.nextLong(), withinMillis, oneOf);
-        List<Member> asked =
-                known.stream().filter(member -> inquiry.selects(member.id())).toList();
-        // members of other groups are unknown here, so the number of responses may be too
-        Integer expected = !node.config().hierarchical()
-                ? Integer.valueOf(asked.size())
-                : audience.equals(Audience.ALL) && oneOf == 1 ? Integer.valueOf(live) : null;
+        Targets targets = targets(audience, TagRoutes.where(request));
+        int oneIn = Math.max(1, Math.ceilDiv(respondersMax(targets), RESPONDERS_MAX));
+        QueryHeader inquiry = new QueryHeader(node.self().address(), random.nextLong(), withinMillis, oneIn);
+        List<Member> asked = targets.known().stream()
+                .filter(member -> inquiry.selects(member.id()))
+                .toList();
+        Integer expected = expected(targets, asked, oneIn);
         try (OpenQueries.ResponseCollector gathering = gather(inquiry, expected)) {
             events.send(request, audience, inquiry);
-            return ApiResponse.json(200, document(EventRequests.name(request), expected, gathering.await(node, asked)));
+            List<ReplyDocument> replies = replies(gathering.await(node, asked), asked);
+            return ApiResponse.json(
+                    200,
+                    new QueryDocument(
+                            EventRequests.name(request),
+                            expected,
+                            replies.size(),
+                            replies,
+                            targets.matching(),
+                            oneIn,
+                            targets.coverage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
         }
+    }
+
+    private Targets targets(Audience audience, List<Where> where) throws ApiException {
+        if (!node.config().hierarchical()) {
+            List<Member> known = known(audience);
+            return new Targets(
+                    known,
+                    known.size(),
+                    CoverageDocument.ofRoster(node.view().roster().live(), false));
+        }
+        Covered<Page<MemberQuery.Row>> count =
+                COUNT.run(node, new MemberQuery(MemberFilter.live(audience.zone(), where), 0, PagedQuery.LIMIT_MAX));
+        Page<MemberQuery.Row> page = count.answer();
+        List<Member> known = page.rows().stream().map(MemberQuery.Row::member).toList();
+        return new Targets(known, page.more() ? page.live() : known.size(), count.coverage());
+    }
+
+    /** The query may reach agents that a partial count did not, so the leaders' total of all agents bounds them. */
+    private int respondersMax(Targets targets) throws ApiException {
+        CoverageDocument coverage = targets.coverage();
+        int uncounted = coverage.partial() ? Math.max(0, counts.count().live() - coverage.agents()) : 0;
+        return targets.matching() + uncounted;
+    }
+
+    /** Returns the number of responses after which to stop waiting, or null if it is unknown. */
+    private static @Nullable Integer expected(Targets targets, List<Member> asked, int oneIn) {
+        if (targets.coverage().partial()) {
+            return null;
+        }
+        if (oneIn == 1) {
+            return targets.matching();
+        }
+        return targets.known().size() == targets.matching() ? Integer.valueOf(asked.size()) : null;
     }
 
     private OpenQueries.ResponseCollector gather(QueryHeader inquiry, @Nullable Integer asked) throws ApiException {
@@ -79,7 +143,7 @@ final class QueryRequests {
         }
     }
 
-    /** Returns the live members of this agent's group that match the audience. */
+    /** Returns the live members of a flat swarm that match the audience. */
     private List<Member> known(Audience audience) {
         List<Member> known = new ArrayList<>();
         node.view().roster().forEach(member -> {
@@ -90,17 +154,21 @@ final class QueryRequests {
         return known;
     }
 
-    private QueryDocument document(String name, @Nullable Integer asked, List<MemberResponse> answers) {
-        List<ReplyDocument> replies = answers.stream()
-                .map(this::reply)
+    private List<ReplyDocument> replies(List<MemberResponse> answers, List<Member> asked) throws ApiException {
+        Map<Long, Member> members = new HashMap<>();
+        asked.forEach(member -> members.put(member.id(), member));
+        members.putAll(finder.byId(answers.stream()
+                .map(MemberResponse::from)
+                .filter(id -> !members.containsKey(id))
+                .toList()));
+        return answers.stream()
+                .map(answer -> reply(answer, members.get(answer.from())))
                 .sorted(Comparator.comparing((ReplyDocument reply) -> String.valueOf(reply.agent()))
                         .thenComparing(ReplyDocument::id))
                 .toList();
-        return new QueryDocument(name, asked, replies.size(), replies);
     }
 
-    private ReplyDocument reply(MemberResponse answer) {
-        Member member = node.view().roster().find(answer.from());
+    private static ReplyDocument reply(MemberResponse answer, @Nullable Member member) {
         byte[] bytes = answer.text().toArray();
         String text = Encodings.utf8OrNull(bytes);
         return new ReplyDocument(

@@ -88,6 +88,10 @@ public enum ProblemKind {
     LEAVING(503, "The agent is leaving", "A leaving agent accepts no writes."),
     NOT_RUNNING(503, "The agent is not responding", "The agent is overloaded or has stopped."),
     UNCOUNTED(503, "The count is unavailable", "No leader that knows the number of agents responded."),
+    PARTIAL(
+            503,
+            "Part of the swarm did not respond",
+            "The member was not found, but it may be in a group that did not respond."),
     NO_QUORUM(
             503,
             "The ledger is unavailable",

@@ -1,9 +1,11 @@
 package io.murmur.sidecar.kv;
 
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.gather.Covered;
+import io.murmur.sidecar.gather.MemberFinder;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Encodings;
@@ -28,11 +30,13 @@ public final class RequestKeys {
 
     private final Node node;
     private final Identities identities;
+    private final MemberFinder members;
     private final int keyBytesMax;
 
     public RequestKeys(Node node) {
         this.node = node;
         this.identities = new Identities(node);
+        this.members = new MemberFinder(node);
         this.keyBytesMax = node.config().settings().limits().keyBytesMax();
     }
 
@@ -121,15 +125,12 @@ public final class RequestKeys {
             throw new ApiException(
                     Problem.badRequest("writers must be comma-separated names or ids of agents, or self"));
         }
-        List<Member> found = new ArrayList<>();
-        node.view().roster().forEach(member -> {
-            if (member.name().equals(name) && member.status() != Status.LEFT) {
-                found.add(member);
-            }
-        });
+        Covered<List<Member>> named = members.byName(name);
+        List<Member> found = named.answer();
         if (found.isEmpty()) {
-            throw new ApiException(Problem.notFound(
-                    "this agent knows no member named " + name + "; use the id of an agent in another group"));
+            CoverageDocument coverage = named.coverage();
+            throw new ApiException(Problem.notFound("this agent knows no member named " + name
+                    + (coverage.partial() ? "; the search is partial: " + coverage.explanation() : "")));
         }
         if (found.size() > 1) {
             List<String> ids =

@@ -34,6 +34,7 @@ import io.murmur.sidecar.service.TagMatcher;
 import io.murmur.sidecar.service.TagRoutes;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.swarm.Counts;
+import io.murmur.sidecar.swarm.MemberRoutes;
 import io.murmur.sidecar.swarm.SwarmRoutes;
 import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.voting.DecisionRoutes;
@@ -107,7 +108,8 @@ final class Features {
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
         Watches watches = add(new Watches(node, feed, keys));
-        add(new SwarmRoutes(node, counts, keys, services));
+        add(new SwarmRoutes(node, counts, keys));
+        add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));
         LedgerHost ledger = startLedger(node, operations, telemetry);
         add(new LedgerRoutes(node, ledger));

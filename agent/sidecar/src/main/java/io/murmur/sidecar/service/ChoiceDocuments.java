@@ -1,6 +1,8 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON documents for choosing agents. */
 public final class ChoiceDocuments {
@@ -11,10 +13,15 @@ public final class ChoiceDocuments {
      *
      * @param agents the chosen agents, best first
      * @param of the number of candidates
-     * @param root the root of the state that the choice is based on; agents with the same root and members make the
-     *     same choice
+     * @param root the root of this agent's state; within a flat swarm or a group, agents with the same root and members
+     *     make the same choice
+     * @param coverage whom the candidates were drawn from; another agent may choose differently if it is partial
      */
-    public record ChosenAgentsDocument(List<ChosenDocument> agents, int of, String root) {}
+    public record ChosenAgentsDocument(
+            List<ChosenDocument> agents,
+            int of,
+            String root,
+            @Nullable CoverageDocument coverage) {}
 
     /**
      * A chosen agent.

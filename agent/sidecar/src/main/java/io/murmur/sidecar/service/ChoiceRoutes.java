@@ -1,13 +1,18 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.hierarchical.gather.query.BestQuery;
+import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.choice.SelectionRequest;
-import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.gather.Covered;
+import io.murmur.sidecar.gather.GatherParameters;
+import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
@@ -16,6 +21,7 @@ import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Parameter.Choice;
 import io.murmur.sidecar.http.Parameter.Range;
 import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
@@ -55,9 +61,19 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(Route.get("/v1/choose", this::choose)
-                .summary("Chooses agents for a task. All agents with the same state and members make the same choice.")
-                .parameters(COUNT, BY, SPREAD, TASK, TagRoutes.ZONE, TagRoutes.WHERE)
-                .responds(ChosenAgentsDocument.class));
+                .summary(
+                        "Chooses agents of the swarm for a task. All agents that see the same members and facts make the same choice.")
+                .parameters(
+                        COUNT,
+                        BY,
+                        SPREAD,
+                        TASK,
+                        TagRoutes.ZONE,
+                        TagRoutes.WHERE,
+                        GatherParameters.GROUP,
+                        GatherParameters.WITHIN)
+                .responds(ChosenAgentsDocument.class)
+                .problems(ProblemKind.NOT_RUNNING));
     }
 
     private ApiResponse choose(ApiRequest request) throws ApiException {
@@ -65,16 +81,28 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         String task = request.text(TASK);
         boolean spread = request.choice(SPREAD).equals("zone");
         SelectionRequest wish = new SelectionRequest(request.number(COUNT), weights, spread, task == null ? "" : task);
-        Audience audience = TagRoutes.audience(request);
+        BestQuery query =
+                new BestQuery(MemberFilter.live(TagRoutes.audience(request).zone(), TagRoutes.where(request)), wish);
+        GatherRequest gather = GatherRequest.of(request);
         View view = node.view();
-        List<Member> members =
-                TagMatcher.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
-
-        List<ChosenDocument> chosen = AgentSelector.of(members, tags.services()::condition, wish).stream()
+        Covered<BestQuery.Best> best =
+                gather.group() || !node.config().hierarchical() ? ofRoster(view, query) : gather.run(node, query);
+        List<ChosenDocument> chosen = best.answer().agents().stream()
                 .map(agent -> document(agent, wish))
                 .toList();
         String root = view.state().root(new Hasher()).hex();
-        return ApiResponse.json(200, new ChosenAgentsDocument(chosen, members.size(), root));
+        return ApiResponse.json(
+                200, new ChosenAgentsDocument(chosen, best.answer().candidates(), root, best.coverage()));
+    }
+
+    /** Chooses without the event loop, which a large flat swarm would hold up. */
+    private Covered<BestQuery.Best> ofRoster(View view, BestQuery query) {
+        MemberFilter filter = query.filter();
+        List<Member> members = TagMatcher.members(view.roster(), filter.zone(), filter.where(), tags.services()::tags);
+        return new Covered<>(
+                new BestQuery.Best(
+                        AgentSelector.of(members, tags.services()::condition, query.request()), members.size()),
+                CoverageDocument.ofRoster(view.roster().live(), node.config().hierarchical()));
     }
 
     private static ChosenDocument document(RankedAgent agent, SelectionRequest wish) {

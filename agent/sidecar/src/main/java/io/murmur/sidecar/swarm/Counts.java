@@ -1,11 +1,14 @@
 package io.murmur.sidecar.swarm;
 
+import io.murmur.hierarchical.gather.query.HolderQuery;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.gather.Covered;
+import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
@@ -15,23 +18,31 @@ import io.murmur.sidecar.node.Counted;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the agents in the swarm. Calls may block, so run them on a virtual thread. */
 public record Counts(Node node, Entries entries) {
 
-    /**
-     * Counts the swarm.
-     *
-     * @param key a swarm-scoped key whose holders are counted too; null for none
-     */
-    public CountDocument count(byte @Nullable [] key) throws ApiException {
-        if (key != null) {
-            entries.get(key, Scope.SWARM);
-        }
-        return switch (Entries.await(node.count())) {
-            case Counted.Answered(Census census) -> document(census, key);
-            case Counted.Flat _ -> flat(key);
+    /** Counts the swarm. */
+    public CountDocument count() throws ApiException {
+        return document(Entries.await(node.count()), null, null);
+    }
+
+    /** Counts the swarm, and the agents that have this agent's version of a swarm-scoped key, or a later one. */
+    CountDocument count(byte[] key, GatherRequest gather) throws ApiException {
+        Entry entry = entries.get(key, Scope.SWARM);
+        CompletableFuture<Counted> counted = node.count();
+        Covered<Integer> holders =
+                node.config().hierarchical() ? gather.run(node, new HolderQuery(entry.key(), entry.version())) : null;
+        return document(Entries.await(counted), Version.text(entry.version()), holders);
+    }
+
+    private CountDocument document(Counted counted, @Nullable String version, @Nullable Covered<Integer> holders)
+            throws ApiException {
+        return switch (counted) {
+            case Counted.Answered(Census census) -> tree(census, version, holders);
+            case Counted.Flat _ -> flat(version);
             case Counted.Unanswered _ ->
                 throw new ApiException(
                         Problem.of(ProblemKind.UNCOUNTED, "no leader responded with a count; retry later"));
@@ -40,11 +51,8 @@ public record Counts(Node node, Entries entries) {
         };
     }
 
-    private CountDocument document(Census census, byte @Nullable [] key) throws ApiException {
+    private CountDocument tree(Census census, @Nullable String version, @Nullable Covered<Integer> holders) {
         Summary summary = census.summary();
-        View view = node.view();
-        Entry entry = key == null ? null : entries.get(view, key, Scope.SWARM);
-        boolean same = root(view) == summary.root();
         return new CountDocument(
                 summary.live(),
                 summary.groups(),
@@ -56,13 +64,13 @@ public record Counts(Node node, Entries entries) {
                 census.height(),
                 census.reach(),
                 summary.missing(),
-                entry == null ? null : Version.text(entry.version()),
-                entry == null || !same ? null : Integer.valueOf(summary.holders()));
+                version,
+                holders == null ? null : holders.answer(),
+                holders == null ? null : holders.coverage());
     }
 
-    private CountDocument flat(byte @Nullable [] key) throws ApiException {
+    private CountDocument flat(@Nullable String version) {
         View view = node.view();
-        Entry entry = key == null ? null : entries.get(view, key, Scope.SWARM);
         return new CountDocument(
                 view.roster().live(),
                 1,
@@ -74,7 +82,8 @@ public record Counts(Node node, Entries entries) {
                 0,
                 0,
                 0,
-                entry == null ? null : Version.text(entry.version()),
+                version,
+                null,
                 null);
     }
 

@@ -1,70 +1,111 @@
 package io.murmur.sidecar.swarm;
 
-import io.murmur.hierarchical.facts.Where;
-import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
-import io.murmur.sidecar.http.ApiException;
+import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.MemberQuery.Row;
+import io.murmur.hierarchical.gather.query.Page;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.gather.Covered;
+import io.murmur.sidecar.gather.RecentGathers;
 import io.murmur.sidecar.http.Encodings;
-import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.service.Services;
+import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Lists members and forgets dead ones. */
-record Members(Node node) {
-    private static final int ID_DIGITS = 16;
+/** Builds lists of members from the agent's roster, from a gathered page, or from both. */
+record Members(Node node, Catalogue catalogue) {
+    /** Lists the matching members of the roster, including those that have left. */
+    MembersDocument ofRoster(MemberFilter filter) {
+        Roster roster = node.view().roster();
+        List<Row> rows = rows(roster, filter);
+        return document(new Page<>(rows, false, rows.size(), live(rows)), coverage(roster));
+    }
 
-    /** Lists the members whose tags match all conditions. */
-    MembersDocument list(Services services, List<Where> where) {
-        List<Member> found = new ArrayList<>();
-        node.view().roster().forEach(member -> {
-            if (Where.all(where, services.tags(member.id()).values())) {
-                found.add(member);
-            }
-        });
-        long live = found.stream().filter(member -> member.status().live()).count();
-        return new MembersDocument(
-                found.stream()
-                        .map(member -> MemberDocument.of(member, node.self().id(), services.tags(member.id())))
-                        .toList(),
-                (int) live);
+    /** Returns one page of {@link #ofRoster}. */
+    MembersDocument pageOfRoster(MemberQuery query) {
+        Roster roster = node.view().roster();
+        List<Row> all = rows(roster, query.filter());
+        List<Row> rest = all.stream()
+                .filter(row -> Long.compareUnsigned(row.member().id(), query.after()) > 0)
+                .toList();
+        return document(query.page(rest, all.size(), live(all)), coverage(roster));
+    }
+
+    /** Returns a gathered page as it is. */
+    MembersDocument page(Covered<Page<Row>> gathered) {
+        return document(gathered.answer(), gathered.coverage());
     }
 
     /**
-     * Marks a dead member as left throughout the swarm.
-     *
-     * @param id in hexadecimal, as in the member list
+     * Returns the first page of the swarm and all matching members of the roster. The roster is more recent than the
+     * page, but a member that is dead or has left here may be alive in another group.
      */
-    MemberDocument forget(String id) throws ApiException {
-        Member member = find(id);
-        if (member == null) {
-            throw new ApiException(Problem.notFound("this agent knows no member with the id " + id
-                    + "; in a hierarchical swarm only agents of the member's group know it"));
+    MembersDocument firstPageAndRoster(MemberFilter filter, Covered<Page<Row>> gathered) {
+        Page<Row> page = gathered.answer();
+        long group = RecentGathers.groupOf(node);
+        SortedMap<Long, Row> byId = new TreeMap<>(Long::compareUnsigned);
+        page.rows().stream()
+                .filter(row -> row.group() != group)
+                .forEach(row -> byId.put(row.member().id(), row));
+        for (Row own : rows(node.view().roster(), filter)) {
+            byId.merge(own.member().id(), own, (other, _) -> isLive(own) ? own : other);
         }
-        if (node.view().lifecycle() == Lifecycle.SILENT) {
-            throw new ApiException(Entries.duplicateIdentity());
-        }
-        if (!Entries.await(node.dismiss(member.id()))) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.NOT_DEAD,
-                    member.name() + " is " + Encodings.lower(member.status())
-                            + "; only a dead member can be forgotten, stop it first"));
-        }
-        return MemberDocument.of(member.with(Status.LEFT), node.self().id());
+        List<Row> rows = List.copyOf(byId.values());
+        return new MembersDocument(
+                documents(rows),
+                page.more() ? Math.max(page.live(), live(rows)) : live(rows),
+                page.more() ? Math.max(page.matching(), rows.size()) : rows.size(),
+                next(page),
+                gathered.coverage());
     }
 
-    private @Nullable Member find(String id) {
-        if (id.isEmpty() || id.length() > ID_DIGITS || !id.chars().allMatch(HexFormat::isHexDigit)) {
-            return null;
-        }
-        return node.view().roster().find(HexFormat.fromHexDigitsToLong(id));
+    private List<Row> rows(Roster roster, MemberFilter filter) {
+        long group = RecentGathers.groupOf(node);
+        List<Row> rows = new ArrayList<>();
+        roster.forEach(member -> {
+            if (filter.matches(member, this::tags)) {
+                rows.add(new Row(member, group, tags(member.id()), List.of()));
+            }
+        });
+        return rows;
+    }
+
+    private Map<String, String> tags(long id) {
+        return catalogue.tags(id).values();
+    }
+
+    private CoverageDocument coverage(Roster roster) {
+        return CoverageDocument.ofRoster(roster.live(), node.config().hierarchical());
+    }
+
+    private MembersDocument document(Page<Row> page, CoverageDocument coverage) {
+        return new MembersDocument(documents(page.rows()), page.live(), page.matching(), next(page), coverage);
+    }
+
+    private List<MemberDocument> documents(List<Row> rows) {
+        long self = node.self().id();
+        return rows.stream()
+                .map(row -> MemberDocument.of(row.member(), self, row.group(), row.tags()))
+                .toList();
+    }
+
+    private static @Nullable String next(Page<Row> page) {
+        return page.more() ? Encodings.hex(page.rows().getLast().member().id()) : null;
+    }
+
+    private static int live(List<Row> rows) {
+        return (int) rows.stream().filter(Members::isLive).count();
+    }
+
+    private static boolean isLive(Row row) {
+        return row.member().status().live();
     }
 }

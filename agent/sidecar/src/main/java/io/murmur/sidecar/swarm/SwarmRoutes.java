@@ -3,79 +3,63 @@ package io.murmur.sidecar.swarm;
 import static io.murmur.sidecar.http.Parameter.WRITERS;
 import static io.murmur.sidecar.http.ProblemKind.BUSY;
 import static io.murmur.sidecar.http.ProblemKind.FLAT;
-import static io.murmur.sidecar.http.ProblemKind.IDENTITY;
 import static io.murmur.sidecar.http.ProblemKind.KEY_SIZE;
-import static io.murmur.sidecar.http.ProblemKind.NOT_DEAD;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
 import static io.murmur.sidecar.http.ProblemKind.UNCOUNTED;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
-import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.gather.GatherParameters;
+import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.LatestValueStream;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.RequestKeys;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.service.Services;
-import io.murmur.sidecar.service.TagRoutes;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.swarm.NetworkDocuments.NetworkDocument;
 import io.murmur.sidecar.swarm.PatternDocuments.PatternsDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes for the swarm's size, members, network, patterns and leaders. */
-public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services services) implements Feature {
+/** The routes for the swarm's size, network, patterns and leaders. */
+public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements Feature {
     @Override
     public List<Route> routes() {
-        return Stream.of(countRoutes(), memberRoutes(), leaderRoutes(new Trees(node)))
+        return Stream.of(countRoutes(), observationRoutes(), leaderRoutes(new Trees(node)))
                 .flatMap(List::stream)
                 .toList();
     }
 
     private List<Route> countRoutes() {
         return List.of(
-                Route.get("/v1/count", request -> ApiResponse.json(200, counts.count(null)))
+                Route.get("/v1/count", request -> ApiResponse.json(200, counts.count()))
                         .summary("Counts the agents in the swarm.")
                         .responds(CountDocument.class)
                         .problems(UNCOUNTED, BUSY, NOT_RUNNING),
-                Route.get("/v1/count/{key}", request -> ApiResponse.json(200, counts.count(keys.forRead(request))))
+                Route.get(
+                                "/v1/count/{key}",
+                                request -> ApiResponse.json(
+                                        200, counts.count(keys.forRead(request), GatherRequest.of(request))))
                         .summary("Counts the agents in the swarm, and those that have an entry.")
-                        .parameters(WRITERS)
+                        .parameters(WRITERS, GatherParameters.WITHIN)
                         .responds(CountDocument.class)
                         .problems(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING));
     }
 
-    private List<Route> memberRoutes() {
+    private List<Route> observationRoutes() {
         return List.of(
-                Route.get(
-                                "/v1/members",
-                                request -> ApiResponse.json(
-                                        200, new Members(node).list(services, TagRoutes.where(request))))
-                        .summary("Lists the members that this agent knows.")
-                        .parameters(TagRoutes.WHERE)
-                        .responds(MembersDocument.class),
                 Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).document()))
                         .summary("Returns this agent's network observations and protocol settings.")
                         .responds(NetworkDocument.class),
                 Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))
                         .summary("Lists the patterns of collective behaviour in the swarm.")
-                        .responds(PatternsDocument.class),
-                Route.delete("/v1/members/{id}", this::forget)
-                        .role(AccessRole.ADMIN)
-                        .summary("Forgets a dead member, which then counts as left.")
-                        .responds(MemberDocument.class)
-                        .problems(NOT_FOUND, NOT_DEAD, IDENTITY, NOT_RUNNING));
+                        .responds(PatternsDocument.class));
     }
 
     private List<Route> leaderRoutes(Trees trees) {
@@ -95,10 +79,6 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
                                 "The leader, its term or this agent's right to act changed. The first event is sent immediately.",
                                 LeaderDocument.class))
                         .problems(FLAT, WATCHERS));
-    }
-
-    private ApiResponse forget(ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, new Members(node).forget(new String(request.key(), StandardCharsets.UTF_8)));
     }
 
     private ApiResponse watchLeader(Trees trees) throws ApiException {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.swarm;
 
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +72,8 @@ public final class TreeDocuments {
      * @param reach the level of the unit that was counted
      * @param missing the number of listed groups that have not reported
      * @param version this agent's version of the requested entry
-     * @param holders the number of agents that have that version; absent if the counting agent's swarm root differs
-     *     from this agent's
+     * @param holders the number of agents that have that version or a later one; absent in a flat swarm
+     * @param coverage whom {@code holders} covers
      */
     public record CountDocument(
             int live,
@@ -86,7 +87,8 @@ public final class TreeDocuments {
             int reach,
             int missing,
             @Nullable String version,
-            @Nullable Integer holders) {}
+            @Nullable Integer holders,
+            @Nullable CoverageDocument coverage) {}
 
     /**
      * The agent's own group, or a group above it.

@@ -19,15 +19,26 @@ import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up voters in a {@link DecisionView}, and converts them to documents.
  *
- * @param swarm supplies their names and status
+ * @param swarm supplies their status
+ * @param members the voters of the known epochs by id, as far as they were found
  * @param isStalled whether the quorum trouble is active
  */
-record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
+record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boolean isStalled) {
+    /** Returns the ids of the voters of all known epochs. */
+    static List<Long> ids(DecisionView view) {
+        return view.epochs().values().stream()
+                .flatMap(started -> started.signedEpoch().epoch().voters().stream())
+                .map(voter -> OwnerKey.idOf(voter.key()))
+                .distinct()
+                .toList();
+    }
+
     VotersDocument describe() {
         SignedEpoch founding = view.currentEpoch();
         return new VotersDocument(
@@ -52,7 +63,7 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     }
 
     private @Nullable String name(EpochVoter voter) {
-        Member member = swarm.roster().find(OwnerKey.idOf(voter.key()));
+        Member member = members.get(OwnerKey.idOf(voter.key()));
         return member == null ? null : member.name();
     }
 

@@ -12,6 +12,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.gather.MemberFinder;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Problem;
@@ -34,16 +35,19 @@ final class VoterRequests {
     private final Node node;
     private final Entries entries;
     private final VotingPreconditions needs;
+    private final MemberFinder members;
 
     VoterRequests(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
         this.needs = new VotingPreconditions(node);
+        this.members = new MemberFinder(node);
     }
 
-    private VoterFinder finder() {
+    private VoterFinder finder() throws ApiException {
         boolean isStalled = !node.troubles().reason(Trouble.QUORUM).isEmpty();
-        return new VoterFinder(node.decisions().view(), node.view(), isStalled);
+        DecisionView view = node.decisions().view();
+        return new VoterFinder(view, node.view(), members.byId(VoterFinder.ids(view)), isStalled);
     }
 
     VotersDocument list() throws ApiException {

@@ -8,7 +8,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.SwarmDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,30 +19,29 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Diagnose why an agent is not in its swarm, and suggest fixes.",
+            "Diagnose an agent and its swarm, and suggest fixes.",
             "With --config it also works when the agent is not running. Exits with 1 if it finds a problem."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur doctor", "  murmur doctor --config murmur.yaml"})
 public final class DoctorCommand extends ApiCommand {
-    private static final String DEAD = "dead";
-
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description = "Also check this configuration file, and the ports, seeds and disk that it names.")
     private @Nullable Path file;
 
-    /** The JSON output. Each finding describes one problem. */
-    record Diagnosis(boolean well, List<String> findings) {}
+    /** The JSON output. Each finding describes one problem. The swarm is absent if the agent does not respond. */
+    record Diagnosis(
+            boolean well, List<String> findings, @Nullable SwarmDocument swarm) {}
 
     @Override
     public Integer call() {
         List<String> findings = new ArrayList<>();
-        String summary = "";
+        SwarmCheck swarm = null;
         boolean running = true;
         try {
-            summary = examine(findings);
+            swarm = examine(findings);
         } catch (Failure failure) {
             if (failure.code() == Failure.MISUSE) {
                 throw failure;
@@ -55,11 +54,23 @@ public final class DoctorCommand extends ApiCommand {
             findings.addAll(new MachineCheck(file, running).findings());
         }
         if (json()) {
-            out().println(Json.text(new Diagnosis(findings.isEmpty(), findings)));
+            out().println(Json.text(new Diagnosis(findings.isEmpty(), findings, swarm == null ? null : swarm.swarm())));
         } else {
-            (findings.isEmpty() ? List.of(summary) : findings).forEach(out()::println);
+            findings.forEach(out()::println);
+            if (swarm != null) {
+                describe(swarm, findings.isEmpty());
+            }
         }
         return findings.isEmpty() ? 0 : Failure.NEGATIVE;
+    }
+
+    private void describe(SwarmCheck swarm, boolean well) {
+        if (well) {
+            out().println("all is well: " + swarm.summary());
+        } else if (swarm.swarm().coverage().agents() > 1) {
+            out().println(swarm.summary());
+        }
+        swarm.notes().forEach(out()::println);
     }
 
     /** Returns a client for the agent, at the address in its configuration if one is given. */
@@ -71,8 +82,8 @@ public final class DoctorCommand extends ApiCommand {
         }
     }
 
-    /** Adds the problems of a running agent to the findings. Returns the summary to print if there are none. */
-    private String examine(List<String> findings) {
+    /** Adds the problems of a running agent to the findings. */
+    private SwarmCheck examine(List<String> findings) {
         Client client = agent();
         String response = client.health();
         HealthDocument health;
@@ -82,7 +93,6 @@ public final class DoctorCommand extends ApiCommand {
             throw new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent; check --api");
         }
         VersionDocument agent = Json.read(client.get("/v1/version"), VersionDocument.class);
-        MembersDocument members = Json.read(client.get("/v1/members"), MembersDocument.class);
         if (health.troubles() != null) {
             health.troubles().forEach(trouble -> findings.add(trouble.trouble() + ": " + trouble.reason()));
         }
@@ -90,17 +100,9 @@ public final class DoctorCommand extends ApiCommand {
         if (!problem.isEmpty()) {
             findings.add(problem);
         }
-        long dead = members.members().stream()
-                .filter(member -> member.status().equals(DEAD))
-                .count();
-        if (members.live() <= 1 && dead > 0) {
-            findings.add("alone: none of the " + dead
-                    + " other members responds: they have stopped, or UDP between them and " + agent.address()
-                    + " is blocked");
-        }
-        return "all is well: " + agent.name() + " is in a swarm of " + members.live()
-                + (members.live() > 1 ? "" : "; others join it at " + agent.address())
-                + (dead == 0 ? "" : "; " + dead + " dead, see `murmur members`");
+        SwarmCheck swarm = SwarmCheck.of(client, agent);
+        findings.addAll(swarm.findings(problem.isEmpty()));
+        return swarm;
     }
 
     /** Describes a lifecycle state that is a problem; empty if the agent is ready. */

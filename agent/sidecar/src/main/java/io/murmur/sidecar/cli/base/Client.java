@@ -92,6 +92,11 @@ public final class Client {
         return text(requireSuccess(send("GET", path, null, Map.of(), TIMEOUT.plus(wait))));
     }
 
+    /** Sends a GET as {@link #get(String, Duration)} does, and declines an answer that the agent has cached. */
+    public String getFresh(String path, Duration wait) {
+        return text(requireSuccess(send("GET", path, null, Map.of("Cache-Control", "no-cache"), TIMEOUT.plus(wait))));
+    }
+
     public String post(String path, byte[] body) {
         return post(path, body, Duration.ZERO);
     }

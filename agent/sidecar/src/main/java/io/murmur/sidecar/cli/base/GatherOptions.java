@@ -24,7 +24,12 @@ public final class GatherOptions {
     /** Sends a GET with these options. The path may have parameters of its own. */
     public String get(Client client, String path) {
         String target = path + parameters();
-        return client.get(target.contains("?") ? target : target.replaceFirst("&", "?"), timeout(within));
+        return client.get(target.contains("?") ? target : target.replaceFirst("&", "?"), timeout());
+    }
+
+    /** Returns the value of {@code --within}; zero without it. */
+    public Duration timeout() {
+        return timeout(within);
     }
 
     /** Parses the value of a {@code --within} option; zero for null. */

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.event;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.AgentFilter;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +24,9 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {"  murmur query uptime", "  murmur query load --where role=worker --within 5s"})
 public final class QueryCommand extends ApiCommand {
+    /** The agent counts the recipients before the query, and looks up their names after it. */
+    private static final Duration COUNT_TIME = Duration.ofSeconds(10);
+
     @Parameters(
             index = "0",
             paramLabel = "NAME",
@@ -46,16 +49,13 @@ public final class QueryCommand extends ApiCommand {
     @Override
     public Integer call() {
         String path = "/v1/queries/" + Client.escaped(name) + "?within=" + Client.escaped(within) + filter.parameters();
-        String response = client().post(path, text.getBytes(StandardCharsets.UTF_8), timeout());
-        return show(response, QueryDocument.class, QueryCommand::print).answered() == 0 ? Failure.NEGATIVE : 0;
-    }
-
-    private Duration timeout() {
-        try {
-            return Duration.ofNanos(ConfigDuration.parse(within).nanos());
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, "--within must be a duration such as 500ms or 2s, not " + within);
-        }
+        String response = client().post(
+                        path,
+                        text.getBytes(StandardCharsets.UTF_8),
+                        GatherOptions.timeout(within).plus(COUNT_TIME));
+        QueryDocument query = show(response, QueryDocument.class, QueryCommand::print);
+        warnIfPartial(query.coverage());
+        return query.answered() == 0 ? Failure.NEGATIVE : 0;
     }
 
     private static void print(QueryDocument query, PrintWriter out) {
@@ -64,6 +64,7 @@ public final class QueryCommand extends ApiCommand {
             out.println(agent + ": " + Display.line(reply.content()).strip());
         });
         Integer asked = query.asked();
-        out.println(query.answered() + (asked == null ? "" : " of " + asked) + " agents responded");
+        out.println(query.answered() + (asked == null ? "" : " of " + asked) + " agents responded"
+                + (query.oneIn() > 1 ? ", in a sample of 1 in " + query.oneIn() + " of " + query.matching() : ""));
     }
 }

@@ -9,6 +9,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,6 +51,10 @@ public final class ListCommand extends ApiCommand {
 
     private void print(EntriesDocument page, PrintWriter out) {
         WriterNames names = new WriterNames(client());
+        names.lookUp(page.entries().stream()
+                .flatMap(entry -> Stream.concat(
+                        Stream.of(entry.owner()),
+                        Stream.ofNullable(entry.writers()).flatMap(List::stream))));
         boolean anyOwned = page.entries().stream().anyMatch(entry -> entry.writers() != null);
         Table table = anyOwned
                 ? new Table("KEY", "VALUE", "SCOPE", "WRITTEN", "OWNER", "ONLY BY")

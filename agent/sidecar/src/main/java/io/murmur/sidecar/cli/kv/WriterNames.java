@@ -5,10 +5,12 @@ import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,16 @@ import org.jspecify.annotations.Nullable;
 final class WriterNames {
     private static final int ID_DIGITS = 16;
 
+    /** Bounds the requests for the names of one list. */
+    private static final int LOOKED_UP_MAX = 1_000;
+
+    private static final int IDS_PER_REQUEST = 100;
+
     private final Client client;
+    private final Map<String, MemberDocument> members = new HashMap<>();
+    /** Whether the swarm is larger than its first page. */
+    private boolean more;
+
     private @Nullable Map<String, String> names;
 
     WriterNames(Client client) {
@@ -30,16 +41,46 @@ final class WriterNames {
         return identities.stream().map(this::name).collect(Collectors.joining(","));
     }
 
-    private String name(String identity) {
-        if (names == null) {
-            names = names(
-                    Json.read(client.get("/v1/members"), MembersDocument.class).members());
+    /** Looks up those of some writers that are not on the first page of members. Others there are shown by id. */
+    void lookUp(Stream<String> identities) {
+        List<String> ids = identities.map(WriterNames::id).distinct().toList();
+        if (ids.isEmpty()) {
+            return;
         }
-        String id = identity.substring(0, Math.min(ID_DIGITS, identity.length()));
-        return names.getOrDefault(id, id);
+        Map<String, String> known = names();
+        List<String> unknown = ids.stream()
+                .filter(id -> more && !known.containsKey(id))
+                .limit(LOOKED_UP_MAX)
+                .toList();
+        for (int from = 0; from < unknown.size(); from += IDS_PER_REQUEST) {
+            read("?id=" + String.join(",", unknown.subList(from, Math.min(unknown.size(), from + IDS_PER_REQUEST))));
+        }
+        names = names(members.values());
     }
 
-    private static Map<String, String> names(List<MemberDocument> members) {
+    private String name(String identity) {
+        return names().getOrDefault(id(identity), id(identity));
+    }
+
+    private static String id(String identity) {
+        return identity.substring(0, Math.min(ID_DIGITS, identity.length()));
+    }
+
+    private Map<String, String> names() {
+        if (names == null) {
+            more = read("").next() != null;
+            names = names(members.values());
+        }
+        return names;
+    }
+
+    private MembersDocument read(String query) {
+        MembersDocument page = Json.read(client.get("/v1/members" + query), MembersDocument.class);
+        page.members().forEach(member -> members.put(member.id(), member));
+        return page;
+    }
+
+    private static Map<String, String> names(Collection<MemberDocument> members) {
         Map<String, Long> counts =
                 members.stream().collect(Collectors.groupingBy(MemberDocument::name, Collectors.counting()));
         Map<String, String> names = new HashMap<>();

@@ -4,6 +4,7 @@ import io.murmur.sidecar.cli.base.AgentFilter;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.service.ChoiceDocuments.ChosenAgentsDocument;
 import io.murmur.sidecar.service.ChoiceDocuments.ChosenDocument;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "choose",
         description = {
-            "Pick the best agents for a task.",
-            "Agents with the same state and members make the same choice. Exits with 1 if fewer than COUNT agents match."
+            "Pick the best agents of the swarm for a task.",
+            "Every agent makes the same choice, unless it warns that its answer is partial or the swarm is changing. Exits with 1 if fewer than COUNT agents match."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -56,11 +57,16 @@ public final class ChooseCommand extends ApiCommand {
             description = "The task's name. It breaks ties, so that different tasks get different agents.")
     private @Nullable String task;
 
+    @Mixin
+    private GatherOptions gather = new GatherOptions();
+
     @Override
     public Integer call() {
         String path = "/v1/choose?count=" + count + parameter("by", by) + parameter("spread", spread)
                 + parameter("task", task) + filter.parameters();
-        ChosenAgentsDocument choice = show(client().get(path), ChosenAgentsDocument.class, ChooseCommand::print);
+        ChosenAgentsDocument choice =
+                show(gather.get(client(), path), ChosenAgentsDocument.class, ChooseCommand::print);
+        warnIfPartial(choice.coverage());
         return choice.agents().size() < count ? Failure.NEGATIVE : 0;
     }
 

@@ -2,9 +2,13 @@ package io.murmur.sidecar.cli.swarm;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.GatherOptions;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import java.io.PrintWriter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,13 +22,25 @@ public final class CountCommand extends ApiCommand {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "Also count the agents that have this agent's version of a key in the swarm scope.")
+            description =
+                    "Also count the agents that have this agent's version of a key in the swarm scope, or a later one. Asks every agent.")
     private String key = "";
+
+    @Option(
+            names = "--within",
+            paramLabel = "TIME",
+            description = "With --key, how long to wait for the agents, from 100ms to 1m (default: 3s).")
+    private @Nullable String within;
 
     @Override
     public Integer call() {
-        String path = "/v1/count" + (key.isEmpty() ? "" : "/" + Client.escaped(key));
-        show(client().get(path), CountDocument.class, this::print);
+        if (within != null && key.isEmpty()) {
+            throw new Failure(Failure.MISUSE, "--within requires --key");
+        }
+        String path = "/v1/count" + (key.isEmpty() ? "" : "/" + Client.escaped(key))
+                + (within == null ? "" : "?within=" + Client.escaped(within));
+        warnIfPartial(show(client().get(path, GatherOptions.timeout(within)), CountDocument.class, this::print)
+                .coverage());
         return 0;
     }
 
@@ -45,8 +61,10 @@ public final class CountCommand extends ApiCommand {
                                 ageMillis / 1e3)));
         if (!key.isEmpty()) {
             Integer holders = count.holders();
+            CoverageDocument coverage = count.coverage();
+            String bound = coverage != null && coverage.partial() ? "at least " : "";
             out.println("version " + count.version() + " of " + key + ": "
-                    + (holders == null ? "number of copies unknown" : holders + " hold it"));
+                    + (holders == null ? "number of copies unknown" : bound + holders + " hold it"));
         }
         if (count.reach() < count.height()) {
             out.println("the count covers only a unit of level " + count.reach() + " of " + count.height());

@@ -1,10 +1,15 @@
 package io.murmur.sidecar.cli.swarm;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -13,11 +18,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description = {
-            "Remove a dead member that will not return.",
+            "Remove a dead member that will not return, from any group.",
             "The swarm marks it as left and stops waiting for it. If it does return, it rejoins."
         })
 public final class ForgetCommand extends ApiCommand {
-    private static final String DEAD = "dead";
+    /** Bounds the search for an address among the dead members. */
+    private static final int SEARCHED_MAX = 100_000;
 
     @Parameters(
             paramLabel = "MEMBER",
@@ -26,8 +32,7 @@ public final class ForgetCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        String members = client().get("/v1/members");
-        MemberDocument member = choose(Json.read(members, MembersDocument.class).members());
+        MemberDocument member = choose(candidates());
         show(
                 client().delete("/v1/members/" + member.id(), Map.of()),
                 MemberDocument.class,
@@ -36,11 +41,45 @@ public final class ForgetCommand extends ApiCommand {
         return 0;
     }
 
+    /** Returns members among which are all that match. Groups cannot be asked for an address, only for their dead. */
+    private List<MemberDocument> candidates() {
+        List<String> filters = new ArrayList<>();
+        if (GatherParameters.id(selector).isPresent()) {
+            filters.add("&id=" + selector);
+        }
+        if (selector.contains(":")) {
+            filters.addAll(List.of("&status=dead", "&group=true"));
+        }
+        if (!selector.isEmpty()) {
+            filters.add("&name=" + Client.escaped(selector));
+        }
+        Map<String, MemberDocument> byId = new LinkedHashMap<>();
+        for (String filter : filters) {
+            MembersDocument found = list(filter);
+            found.members().stream().filter(this::matches).forEach(member -> byId.putIfAbsent(member.id(), member));
+            if (byId.values().stream().anyMatch(MemberDocument::isDead)) {
+                break;
+            }
+            warnIfPartial(found.coverage());
+        }
+        return List.copyOf(byId.values());
+    }
+
+    private MembersDocument list(String filter) {
+        try {
+            return new MemberPages(client(), filter, Duration.ZERO).readAll(SEARCHED_MAX);
+        } catch (Failure failure) {
+            if (!failure.is("bad-request")) {
+                throw failure;
+            }
+            return new MemberPages(client(), "", Duration.ZERO).readAll(0); // release 0.2 has no filters
+        }
+    }
+
     /** Prefers the dead member if several match. */
-    private MemberDocument choose(List<MemberDocument> members) {
-        List<MemberDocument> found = members.stream().filter(this::matches).toList();
+    private MemberDocument choose(List<MemberDocument> found) {
         List<MemberDocument> dead =
-                found.stream().filter(member -> member.status().equals(DEAD)).toList();
+                found.stream().filter(MemberDocument::isDead).toList();
         if (found.isEmpty()) {
             throw new Failure(
                     Failure.NEGATIVE, "no member has the name, id or address " + selector + "; see `murmur members`");

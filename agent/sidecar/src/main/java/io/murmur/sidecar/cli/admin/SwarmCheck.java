@@ -1,0 +1,90 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.SwarmDocument;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The part of {@code murmur doctor} that examines the swarm of a running agent. */
+record SwarmCheck(VersionDocument agent, SwarmDocument swarm) {
+    static SwarmCheck of(Client client, VersionDocument agent) {
+        try {
+            return new SwarmCheck(agent, Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class));
+        } catch (Failure failure) {
+            if (!failure.is("not-found")) {
+                throw failure;
+            }
+            return new SwarmCheck(agent, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)));
+        }
+    }
+
+    /** An agent of release 0.2 knows only its roster. */
+    private static SwarmDocument ofRoster(MembersDocument roster) {
+        List<MemberDocument> dead =
+                roster.members().stream().filter(MemberDocument::isDead).toList();
+        return new SwarmDocument(
+                dead.size(), dead, false, List.of(), List.of(), CoverageDocument.ofRoster(roster.live(), false));
+    }
+
+    /**
+     * Returns one line for each problem.
+     *
+     * @param ready whether the agent is a member; otherwise it is no news that it cannot see the swarm
+     */
+    List<String> findings(boolean ready) {
+        List<String> findings = new ArrayList<>();
+        CoverageDocument coverage = swarm.coverage();
+        if (coverage.agents() <= 1 && swarm.dead() > 0) {
+            findings.add("alone: none of the " + swarm.dead()
+                    + " other members responds: they have stopped, or UDP between them and " + agent.address()
+                    + " is blocked");
+        }
+        if (ready && swarm.cutOff()) {
+            findings.add("cut off: " + agent.name()
+                    + " hears no leader of the top group: an election is running, or the network is partitioned;"
+                    + " see `murmur tree`");
+        }
+        swarm.lostGroups()
+                .forEach(lost -> findings.add("lost group: " + lost.group() + " has been unreachable since "
+                        + Instant.ofEpochSecond(lost.sinceMillis() / 1_000)
+                        + (lost.address() == null ? "" : ", last led from " + lost.address())
+                        + ". Restart or reconnect its agents, or run `murmur forget --group " + lost.group() + "`"));
+        if (ready && coverage.partial()) {
+            findings.add("partial: the swarm could not be examined as a whole: " + coverage.explanation());
+        }
+        return findings;
+    }
+
+    /** Describes the swarm, in a phrase that starts with the agent's name. */
+    String summary() {
+        CoverageDocument coverage = swarm.coverage();
+        boolean alone = coverage.agents() <= 1 && !coverage.partial();
+        return agent.name() + " is in a swarm of " + (coverage.partial() ? "at least " : "") + coverage.agents()
+                + (coverage.groups() > 1 ? " in " + coverage.groups() + " groups" : "")
+                + (alone ? "; others join it at " + agent.address() : "")
+                + (swarm.dead() == 0 ? "" : "; " + swarm.dead() + " dead, see `murmur members`");
+    }
+
+    /** Returns one line for each thing that the swarm waits for. These are not problems. */
+    List<String> notes() {
+        return swarm.waitsFor().stream()
+                .map(legacy -> {
+                    String where = legacy.agent() == null
+                            ? "agent " + legacy.witness() + " is in contact with one"
+                            : legacy.agent() + " is one";
+                    return legacy.kind().equals("flat")
+                            ? "waiting for flat agents to restart as hierarchical (" + where + ")"
+                            : "waiting for agents of release 0.2 or older to be upgraded (" + where
+                                    + "); until then, every agent holds all services and tags";
+                })
+                .toList();
+    }
+}
