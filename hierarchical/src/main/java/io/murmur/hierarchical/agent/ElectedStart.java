@@ -39,7 +39,7 @@ public record ElectedStart(ElectedTerm term, List<Child> children) {
             groups.enterUnit(level, unit.group(), 0, term.configuration());
         }
         LocalGroup membership = Objects.requireNonNull(groups.at(level));
-        membership.election().assume(local.nowNanos(), term);
+        membership.assume(term);
         if (membership.leads()) {
             recordReports(local, tree.summaries().reports(level));
         }

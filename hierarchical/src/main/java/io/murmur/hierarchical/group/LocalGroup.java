@@ -2,6 +2,7 @@ package io.murmur.hierarchical.group;
 
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.election.Configuration;
+import io.murmur.hierarchical.election.ElectedTerm;
 import io.murmur.hierarchical.election.Election;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.election.ElectionHost;
@@ -40,7 +41,7 @@ public final class LocalGroup implements ElectionHost {
     private final long group;
     private final Election election;
     private final long replaced;
-    private final long enteredNanos;
+    private long enteredNanos;
 
     private final AgentContext local;
     private final LocalGroups groups;
@@ -110,6 +111,12 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the dissolved group that this one succeeds, or 0. */
     public long replaced() {
         return replaced;
+    }
+
+    /** Adopts the outcome of the first election, as a member that entered long ago. */
+    public void assume(ElectedTerm outcome) {
+        enteredNanos = 0;
+        election.assume(local.nowNanos(), outcome);
     }
 
     /** Returns whether this agent entered the group less than {@code nanos} ago. */

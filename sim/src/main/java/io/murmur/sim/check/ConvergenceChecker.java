@@ -1,8 +1,12 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Invariant 4: without a partition, all live agents converge on one root within a bounded number of rounds after the
@@ -53,15 +57,24 @@ public final class ConvergenceChecker implements Checker {
         return highest;
     }
 
-    /** Returns the number of live agents whose root differs from the first live agent's. */
+    /**
+     * Returns the number of live agents whose root differs from the first live agent's. Entries of scope group need
+     * only match those of the first agent in the same group.
+     */
     public static int disagreeing(ObservedSwarm view) {
         State first = null;
+        Map<Long, State> firstByGroup = new HashMap<>();
+        Hasher hasher = new Hasher();
         int count = 0;
         for (int agent = 0; agent < view.capacity(); agent++) {
             State state = view.running(agent) ? view.state(agent) : null;
             first = first == null ? state : first;
-            if (state != null && !state.equals(first)) {
-                count++;
+            if (state != null && first != null) {
+                boolean grouped = state.size(Scope.GROUP) > 0 || first.size(Scope.GROUP) > 0;
+                State peer = grouped ? firstByGroup.computeIfAbsent(view.group(agent), _ -> state) : first;
+                boolean agrees = state.equals(peer)
+                        && (!grouped || state.root(Scope.SWARM, hasher).equals(first.root(Scope.SWARM, hasher)));
+                count += agrees ? 0 : 1;
             }
         }
         return count;

@@ -2,6 +2,7 @@ package io.murmur.sim.check;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Invariant 8: a written entry is not lost. Between restarts, an agent may replace an entry with a newer one, but may
  * drop it only if some agent deleted the key. A watermark raised too early is therefore caught at the first agent that
- * drops an entry, even if others still have it.
+ * drops an entry, even if others still have it. Entries of scope group are exempt, because they stay behind when an
+ * agent or their owner changes groups.
  *
  * <p>The checker stores only deletions. It compares only states that changed, and each transition once.
  */
@@ -81,7 +83,7 @@ public final class DurabilityChecker implements Checker {
         before.trie().forEachMissing(now.trie(), this::learn);
         if (sameProcess) {
             now.trie().forEachMissing(before.trie(), entry -> {
-                if (!entry.isTombstone() && now.get(entry.key()) == null) {
+                if (!entry.isTombstone() && entry.scope() == Scope.SWARM && now.get(entry.key()) == null) {
                     vanished.add(new Vanished(agent, entry));
                 }
             });

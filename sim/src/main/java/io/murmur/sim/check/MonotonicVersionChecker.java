@@ -2,6 +2,7 @@ package io.murmur.sim.check;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>a newer entry replaces it,
  * <li>it is a tombstone below a watermark that the agent has raised,
+ * <li>it has scope group, and so stays behind when the agent or its owner changes groups,
  * <li>the agent with the highest watermark has collected it, or
  * <li>a skewed clock gave it a version that no other agent accepts.
  * </ul>
@@ -93,7 +95,8 @@ public final class MonotonicVersionChecker implements Checker {
             Entry held = now.get(entry.key());
             boolean own = raised && entry.isTombstone() && entry.version() <= now.watermark();
             boolean collected = own || collected(mostCollected, entry);
-            if (!collected && !ahead(round, entry) && (held == null || !held.supersedes(entry))) {
+            boolean regrouped = held == null && entry.scope() == Scope.GROUP;
+            if (!collected && !regrouped && !ahead(round, entry) && (held == null || !held.supersedes(entry))) {
                 valid[0] = false;
                 findings.add(round, "agent " + agent + " held " + entry + " and now holds " + held);
             }

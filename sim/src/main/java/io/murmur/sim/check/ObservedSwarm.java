@@ -48,6 +48,11 @@ public interface ObservedSwarm {
     /** Returns how many bytes an agent has sent so far, modulo 2^32. */
     int bytesSent(int agent);
 
+    /** Returns an agent's level-0 group, or 0 in a flat swarm. */
+    default long group(int agent) {
+        return 0;
+    }
+
     /** Returns the groups and units for which an agent may currently act as leader. */
     List<Long> led(int agent);
 

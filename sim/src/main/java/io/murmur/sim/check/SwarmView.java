@@ -79,6 +79,12 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     }
 
     @Override
+    public long group(int agent) {
+        Agent seen = swarm.agent(agent);
+        return seen != null && seen.extension() instanceof Hierarchy hierarchy ? hierarchy.persistedGroup() : 0;
+    }
+
+    @Override
     public List<Long> led(int agent) {
         Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
         return seen != null && seen.extension() instanceof Hierarchy hierarchy

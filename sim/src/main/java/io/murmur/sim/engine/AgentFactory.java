@@ -8,13 +8,19 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.sim.facts.FactEntries;
+import io.murmur.sim.facts.FactEntries.Fact;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -27,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates a swarm's agents: the initial ones, those that join and those that restart. */
 final class AgentFactory {
     private static final String PACKAGE_PREFIX = "io.murmur.";
+
+    /** The latest version of a fact that is in place at the start: a minute earlier. */
+    private static final long FACTS_VERSION = Version.of(Swarm.EPOCH_NANOS / 1_000_000 - 60_000, 0);
 
     private final Plan plan;
     private final Population population;
@@ -114,7 +123,7 @@ final class AgentFactory {
     }
 
     /** Returns the election store of a shard's initial agents. */
-    ElectionStore store(Shard shard) {
+    private ElectionStore store(Shard shard) {
         return Objects.requireNonNull(stores.get(shard.index()));
     }
 
@@ -127,9 +136,48 @@ final class AgentFactory {
         }
     }
 
-    /** Creates an initial agent, which already knows its peers. */
-    Agent first(Shard shard, int index, Roster roster, Extension.Factory extension) {
-        return agent(shard, index, 0, Version.NEVER, roster, empty, extension);
+    /**
+     * Creates and starts a shard's initial agents, which already know their peers.
+     *
+     * @param formed null for a flat swarm, in which every agent has the roster {@code all}
+     */
+    @SuppressWarnings("ReferenceEquality") // the agents of a group share one roster
+    void populate(Shard shard, @Nullable FormedTree formed, Roster all, long nowNanos) {
+        boolean elected = plan.start() == Plan.Start.ELECTED;
+        Roster last = null;
+        State state = empty;
+        for (int local = 0; local < shard.count() && shard.first() + local < plan.agents(); local++) {
+            int index = shard.first() + local;
+            Roster roster = formed == null ? all : formed.roster(index);
+            state = elected && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
+            last = roster;
+            Extension.Factory extension = formed == null ? Extension.Factory.NONE : formed.of(index, store(shard));
+            long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
+            shard.install(local, agent(shard, index, 0, version, roster, state, extension));
+            shard.execute(local, nowNanos, agent -> {
+                if (formed != null && elected) {
+                    formed.enterElected(agent, index, nowNanos);
+                    agent.startIdle(nowNanos);
+                } else {
+                    agent.start(nowNanos, SeedList.of(List.of()));
+                }
+            });
+        }
+    }
+
+    /** Returns the state of a group whose members published their facts long ago. */
+    private State factsOf(Roster group, Hasher hasher) {
+        List<Entry> entries = new ArrayList<>();
+        group.forEach(member -> {
+            long version = FACTS_VERSION;
+            for (Fact fact : FactEntries.initial(plan.facts(), plan.seed(), Population.indexOf(member.address()))) {
+                Origin origin = new Origin(version--, member.id(), Scope.GROUP);
+                Entry entry =
+                        Entry.put(origin, fact.key(member.id()), fact.value().toArray(), hasher);
+                entries.add(entry.sealed(seals.seal(member.id(), entry.contentHash())));
+            }
+        });
+        return entries.isEmpty() ? empty : empty.apply(entries).without(List.of()); // without their history
     }
 
     /**

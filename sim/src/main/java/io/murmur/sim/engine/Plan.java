@@ -2,6 +2,7 @@ package io.murmur.sim.engine;
 
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.NetworkConditions;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param shardSize agents per shard; does not affect results
  * @param conditions the initial network conditions
  * @param start the state in which the initial agents of a tree start
+ * @param facts the facts that are in place if they start elected
  */
 public record Plan(
         int agents,
@@ -29,7 +31,8 @@ public record Plan(
         int threads,
         int shardSize,
         NetworkConditions conditions,
-        Start start) {
+        Start start,
+        FactPlan facts) {
     /** The default number of agents per shard. Their working set fits in one core's cache. */
     private static final int SHARD_SIZE_DEFAULT = 4_096;
 
@@ -67,7 +70,18 @@ public record Plan(
             int threads,
             int shardSize,
             NetworkConditions conditions) {
-        this(agents, capacity, settings, hierarchy, timing, seed, threads, shardSize, conditions, Start.FORMED);
+        this(
+                agents,
+                capacity,
+                settings,
+                hierarchy,
+                timing,
+                seed,
+                threads,
+                shardSize,
+                conditions,
+                Start.FORMED,
+                FactPlan.NONE);
     }
 
     /** Returns the default shard size for a swarm. It grows with the swarm to limit the number of shard pairs. */

@@ -40,7 +40,8 @@ public final class Population {
         return mix(seed, index, incarnation);
     }
 
-    Member member(int index, long incarnation) {
+    /** Returns an agent as it announces itself. */
+    public Member member(int index, long incarnation) {
         return new Member(id(index), address(index), incarnation, Status.ALIVE, "", regions.zone(index));
     }
 

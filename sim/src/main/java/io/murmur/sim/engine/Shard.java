@@ -7,6 +7,7 @@ import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -402,6 +403,7 @@ final class Shard implements Host {
                 ? tamperer.tamper(honest, sender, sent[current], nowNanos)
                 : honest;
         counters.sent++;
+        counters.families[DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length())]++;
         counters.bytesSent += datagram.length();
         if (datagrams != null) {
             datagrams.sent(current(), datagram.length());

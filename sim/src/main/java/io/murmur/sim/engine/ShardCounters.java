@@ -7,6 +7,9 @@ final class ShardCounters {
     private static final int ROOT_AT = 34;
 
     final long[] events = new long[EventKind.COUNT];
+    /** The datagrams sent, by the family of their first message; 0 for gossip and membership. */
+    final long[] families = new long[1 << Byte.SIZE];
+
     long received;
     long timers;
     long commands;
@@ -47,6 +50,9 @@ final class ShardCounters {
     void add(ShardCounters other) {
         for (int i = 0; i < events.length; i++) {
             events[i] += other.events[i];
+        }
+        for (int i = 0; i < families.length; i++) {
+            families[i] += other.families[i];
         }
         received += other.received;
         timers += other.timers;

@@ -7,7 +7,6 @@ import com.esotericsoftware.kryo.io.Output;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
@@ -93,27 +92,7 @@ public final class Swarm implements AutoCloseable {
         FormedTree formed = factory.formedTree();
         Roster fullRoster = formed == null ? population.roster(0, plan.agents()) : Roster.empty();
         timing.command();
-        workers.each(shard -> {
-            for (int local = 0; local < shard.count(); local++) {
-                int index = shard.first() + local;
-                if (index < plan.agents()) {
-                    Roster roster = formed == null ? fullRoster : formed.roster(index);
-                    Extension.Factory extension =
-                            formed == null ? Extension.Factory.NONE : formed.of(index, factory.store(shard));
-                    shard.install(local, factory.first(shard, index, roster, extension));
-                    shard.execute(local, nowNanos(), agent -> startInitial(agent, index, formed));
-                }
-            }
-        });
-    }
-
-    private void startInitial(Agent agent, int index, @Nullable FormedTree formed) {
-        if (formed != null && plan.start() == Plan.Start.ELECTED) {
-            formed.enterElected(agent, index, nowNanos());
-            agent.startIdle(nowNanos());
-        } else {
-            agent.start(nowNanos(), SeedList.of(List.of()));
-        }
+        workers.each(shard -> factory.populate(shard, formed, fullRoster, nowNanos()));
     }
 
     // --- commands and faults ----------------------------------------------------------------------------------------
@@ -263,7 +242,7 @@ public final class Swarm implements AutoCloseable {
     }
 
     /** Runs a command on an agent, unless it is stopped or paused. */
-    void command(int index, Consumer<Agent> command) {
+    public void command(int index, Consumer<Agent> command) {
         timing.command();
         Shard shard = shardOf(index);
         shard.lend(workers.caller());

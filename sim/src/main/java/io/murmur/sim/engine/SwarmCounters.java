@@ -34,6 +34,11 @@ public final class SwarmCounters {
         return counters.sent;
     }
 
+    /** Returns the number of datagrams sent whose first message is an Extension of this family. */
+    public long sent(int family) {
+        return counters.families[family];
+    }
+
     public long bytesSent() {
         return counters.bytesSent;
     }

@@ -175,6 +175,7 @@ public final class JsonResults {
         node.put("liesRefused", aftermath.refused());
         ArrayNode faults = node.putArray("faults");
         aftermath.incidents().forEach(incident -> put(incident, faults.addObject()));
+        OperationTable.put(result.operations(), node);
         node.set("tracing", object(result.tracing()));
         ArrayNode violations = node.putArray("violations");
         result.violations().forEach(violation -> violations.add(violation.toString()));

@@ -57,6 +57,7 @@ public final class ResultTable {
         row("wall-clock time", seconds(result.wallSeconds()), seconds(result.totalSeconds()) + " including setup");
         row("run hash", JsonResults.hash(result.runHash()), "independent of the number of threads");
         new TracingTable(out).print(result.tracing(), result.swarmSeconds());
+        new OperationTable(out).print(result);
         new FaultTable(out).incidents(result);
         out.println();
         verdict(result);
@@ -173,6 +174,7 @@ public final class ResultTable {
         if (first.costs() != null) {
             costs(results.stream().map(Result::costs).filter(Objects::nonNull).toList());
         }
+        new OperationTable(out).print(results);
         out.println();
         List<Result> failed =
                 results.stream().filter(result -> !result.passed()).toList();

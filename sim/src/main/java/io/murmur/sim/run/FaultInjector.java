@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.operation.Operations;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Injects a scenario's faults. */
 final class FaultInjector {
@@ -42,14 +44,19 @@ final class FaultInjector {
     private int joined;
     private long lastCrash = -1;
 
-    FaultInjector(Scenario scenario, Swarm swarm, FalseDeaths falseDeaths, RejectedForgeries lies) {
+    FaultInjector(
+            Scenario scenario,
+            Swarm swarm,
+            FalseDeaths falseDeaths,
+            RejectedForgeries lies,
+            @Nullable Operations operations) {
         this.scenario = scenario;
         this.swarm = swarm;
         this.falseDeaths = falseDeaths;
         this.lies = lies;
         this.hit = new int[scenario.faults().size()];
         this.choice = new SeededChoice(swarm, PURPOSE);
-        this.targets = new FaultTargets(swarm, choice);
+        this.targets = new FaultTargets(swarm, choice, operations);
         this.network = new NetworkFaults(scenario, swarm, choice, targets);
         this.traffic = new HostileTraffic(swarm);
         this.seedRefresher = new SeedRefresher(swarm, choice);

@@ -2,13 +2,18 @@ package io.murmur.sim.run;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.roster.Status;
+import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.ZoneRange;
+import io.murmur.sim.operation.Operations;
 import io.murmur.sim.scenario.Fault;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the agents that faults affect. */
 final class FaultTargets {
@@ -17,10 +22,12 @@ final class FaultTargets {
 
     private final Swarm swarm;
     private final SeededChoice choice;
+    private final @Nullable Operations operations;
     /** The index at which a rolling leave continues. */
     private int turn;
 
-    FaultTargets(Swarm swarm, SeededChoice choice) {
+    FaultTargets(Swarm swarm, SeededChoice choice, @Nullable Operations operations) {
+        this.operations = operations;
         this.swarm = swarm;
         this.choice = choice;
     }
@@ -39,6 +46,9 @@ final class FaultTargets {
                 ZoneRange zone = zone(randomBits);
                 yield IntStream.range(zone.first(), zone.end());
             }
+            case GROUP -> groupOf(choice.member(randomBits));
+            case WATCHED -> IntStream.of(watched(randomBits)).filter(index -> index >= 0);
+            case WATCHED_GROUP -> groupOf(watched(randomBits));
         };
         int rounds = crash.to() - crash.from();
         return victims.filter(
@@ -46,6 +56,24 @@ final class FaultTargets {
                 .filter(index -> area.contains(index) && UpdateTracker.live(swarm, index))
                 .boxed()
                 .toList();
+    }
+
+    private int watched(long randomBits) {
+        return operations == null ? -1 : operations.watchedAgent(randomBits);
+    }
+
+    /** Returns the members of an agent's group, or none if the index is -1. */
+    private IntStream groupOf(int index) {
+        IntStream.Builder members = IntStream.builder();
+        Agent agent = index < 0 ? null : swarm.agent(index);
+        if (agent != null) {
+            agent.roster().forEach(member -> {
+                if (member.status() != Status.LEFT) {
+                    members.add(Population.indexOf(member.address()));
+                }
+            });
+        }
+        return members.build().sorted();
     }
 
     private static IntStream drawn(IntStream all, long randomBits, double share) {

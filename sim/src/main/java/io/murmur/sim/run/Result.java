@@ -2,6 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.operation.OperationSummary;
 import io.murmur.sim.signal.TracingResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param growth the cost of forming the tree; null if the scenario has no expectation about groups
  * @param tracing the tracing outcome of every operation
  * @param aftermath the outcome of faults and writes
+ * @param operations the results of gathers, lookups and measurements
  * @param violations the violated invariants and expectations
  */
 public record Result(
@@ -62,6 +64,7 @@ public record Result(
         @Nullable Growth growth,
         TracingResult tracing,
         FaultSummary aftermath,
+        OperationSummary operations,
         List<Violation> violations) {
     /** Returns whether every invariant and expectation held. */
     public boolean passed() {

@@ -3,25 +3,33 @@ package io.murmur.sim.run;
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Plan;
+import io.murmur.sim.operation.OperationEvents;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 
 /** The event consumers that contribute to a run's result. They are part of a checkpoint. */
-record RunMonitors(UpdateTracker tracker, FalseDeaths falseDeaths, RejectedForgeries lies, PatternChecker patterns) {
+record RunMonitors(
+        UpdateTracker tracker,
+        FalseDeaths falseDeaths,
+        RejectedForgeries lies,
+        PatternChecker patterns,
+        OperationEvents operations) {
     /** Creates the monitors for a new run. */
     static RunMonitors of(Scenario scenario, Plan plan, UpdateTracker tracker) {
         return new RunMonitors(
                 tracker,
                 new FalseDeaths(plan.capacity(), plan.settings().gossip().intervalNanos()),
                 new RejectedForgeries(),
-                new PatternChecker(scenario.expectations()));
+                new PatternChecker(scenario.expectations()),
+                new OperationEvents());
     }
 
     /** Returns sinks that feed these monitors, the telemetry and the run's observer. */
     EventSink.Factory sinks(Scenario scenario, EventSink.Factory telemetry, RunObserver observer) {
         boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
         EventSink.Factory standard = patterns.wrap(standard(telemetry));
-        EventSink.Factory all = liars ? both(standard, lies) : standard;
+        EventSink.Factory judged = scenario.hasOperations() ? both(standard, operations) : standard;
+        EventSink.Factory all = liars ? both(judged, lies) : judged;
         return observer.equals(RunObserver.NONE) ? all : both(all, observer);
     }
 

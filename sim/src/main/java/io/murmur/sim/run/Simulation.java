@@ -13,6 +13,8 @@ import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
+import io.murmur.sim.operation.OperationSummary;
+import io.murmur.sim.operation.Operations;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.OperationTracer;
@@ -46,6 +48,9 @@ public final class Simulation {
     private final UpdateTracker tracker;
     private final RunObserver observer;
     private final WorkloadDriver writers;
+    /** Null unless the scenario has facts or operations. */
+    private final @Nullable Operations operations;
+
     private final FaultInjector injector;
     private final ExpectationChecks checks;
     private final Checkers checkers;
@@ -73,7 +78,8 @@ public final class Simulation {
         quiet = new QuietDetector(swarm);
         ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
         writers = new WorkloadDriver(scenario.workload(), swarm, tracker, expiries);
-        injector = new FaultInjector(scenario, swarm, watchers.falseDeaths(), watchers.lies());
+        operations = scenario.hasOperations() ? new Operations(scenario, swarm, watchers.operations()) : null;
+        injector = new FaultInjector(scenario, swarm, watchers.falseDeaths(), watchers.lies(), operations);
         view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed);
         checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries);
         Settings settings = swarm.plan().settings();
@@ -222,7 +228,8 @@ public final class Simulation {
                 options.threads(),
                 options.shardSize(scenario.places(), scenario.timing()),
                 now.network().conditions(options.seed()),
-                scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED);
+                scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
+                scenario.facts());
     }
 
     private static long heap() {
@@ -236,12 +243,17 @@ public final class Simulation {
             checkpointer.saveIfDue(this, swarm.rounds(), false);
             round();
             tracker.poll(swarm);
+            if (operations != null) {
+                operations.poll();
+            }
             checks.check(injector);
             recordGrowth();
             check();
             observer.onRound(swarm);
             progress.passed(swarm.rounds(), scenario.roundsMax(), tracker.holders(), tracker.live());
-            settled = swarm.rounds() > scenario.quiescentFrom() && checks.settled();
+            settled = swarm.rounds() > scenario.quiescentFrom()
+                    && (operations == null || operations.isOver())
+                    && checks.settled();
         }
     }
 
@@ -250,7 +262,8 @@ public final class Simulation {
         long wall = System.nanoTime();
         boolean injected = injector.inject();
         boolean wrote = writers.write();
-        if (injected || wrote) {
+        boolean published = operations != null && operations.start(tracker.first());
+        if (injected || wrote || published) {
             disturbed = swarm.rounds();
         }
         if (wrote && !writing) {
@@ -305,6 +318,7 @@ public final class Simulation {
         SwarmCounters figures = swarm.counters();
         long elapsed = swarm.rounds();
         long hash = swarm.hash();
+        OperationSummary answers = operations == null ? OperationSummary.NONE : operations.finish();
         List<Violation> missed = checks.violations();
         Costs costs = sendRate == null ? null : costs(sendRate);
         List<Violation> found = violations(missed);
@@ -336,6 +350,7 @@ public final class Simulation {
                 scenario.expectations().groupsWithinRounds() > 0 ? growth : null,
                 tracing,
                 faultSummary(),
+                answers,
                 withDiscrepancies(found, tracing));
     }
 
@@ -388,6 +403,7 @@ public final class Simulation {
             all.addAll(watchers.falseDeaths().violations());
         }
         all.addAll(missed);
+        all.addAll(operations == null ? List.of() : operations.violations());
         all.addAll(watchers.patterns().violations(swarm.rounds()));
         return all;
     }

@@ -196,6 +196,12 @@ final class UpdateTracker {
                 .count();
     }
 
+    /** Returns the first entry that was written, or null. */
+    @Nullable
+    Entry first() {
+        return all.isEmpty() ? null : all.getFirst().entry;
+    }
+
     /** Returns how many updates were written. */
     long written() {
         return all.size();

@@ -85,7 +85,22 @@ public sealed interface Fault {
         /** Group leaders. */
         LEADERS,
         /** All agents of one random zone. */
-        ZONE
+        ZONE,
+        /** All agents of one random group. */
+        GROUP,
+        /** One agent with an instance that a watch lists. */
+        WATCHED,
+        /** That agent and the rest of its group. */
+        WATCHED_GROUP;
+
+        /** Returns whether this names one agent or one part of the tree, rather than those to draw from. */
+        boolean isOne() {
+            return this != AGENTS && this != LEADERS;
+        }
+
+        boolean needsWatch() {
+            return this == WATCHED || this == WATCHED_GROUP;
+        }
     }
 
     /** Agents stop without leaving, each in one of the rounds. {@code count} is the total over all rounds. */
@@ -93,6 +108,10 @@ public sealed interface Fault {
         public Crash {
             if (of == Victims.ZONE && (share > 0 || count > 0 || !regions.isEmpty())) {
                 throw new IllegalArgumentException("a zone crashes as a whole, without a share, a count or a region");
+            }
+            if (of.isOne() && of != Victims.ZONE && (share > 0 || count > 0 || !regions.isEmpty() || to != from + 1)) {
+                throw new IllegalArgumentException(
+                        "a group or a watched instance crashes at one round, without a share, a count or a region");
             }
             if (of == Victims.LEADERS && count > 0) {
                 throw new IllegalArgumentException("a crash of leaders needs a share of the leaders, not a count");

@@ -59,7 +59,9 @@ final class FaultKeys {
                     Key.constant(
                             "of",
                             Fault.Victims.AGENTS,
-                            "`agents`: any agents; `leaders`: group leaders; `zone`: one entire zone of a tree"),
+                            "`agents`: any agents; `leaders`: group leaders; `zone`: one entire zone of a tree;"
+                                    + " `group`: one entire group; `watched`: an agent whose instance a watch lists;"
+                                    + " `watched_group`: its entire group"),
                     REGION),
             kind(
                     "restart",
@@ -190,10 +192,6 @@ final class FaultKeys {
             .omitting(List.of());
 
     private FaultKeys() {}
-
-    static boolean isTiming(Key<?> key) {
-        return TIMING.stream().anyMatch(timing -> timing.name().equals(key.name()));
-    }
 
     /** Reads each item under {@code faults} as the list of its repetitions. */
     static List<List<Fault>> byListItem(Section root) {

@@ -36,6 +36,11 @@ record KeyHelp(
         return new KeyHelp(defaultValue, "nested keys", false, meaning, example, keys, kinds);
     }
 
+    /** Returns whether a key of one of the kinds is among the nested keys, which document it for all kinds. */
+    boolean hasKey(Key<?> key) {
+        return keys.stream().anyMatch(shared -> shared.name().equals(key.name()));
+    }
+
     /** Returns whether the default can be written in a file as it is. */
     boolean hasLiteralDefault() {
         return !defaultValue.isEmpty() && !defaultValue.contains(" ");

@@ -25,7 +25,9 @@ public final class PrintedScenario {
         printed.group(ScenarioKeys.SETTINGS);
         printed.group(ScenarioKeys.WORKLOAD);
         printed.group(NetworkKeys.NETWORK);
-        printed.faults();
+        printed.group(OperationKeys.FACTS);
+        printed.list(OperationKeys.KEY);
+        printed.list(FaultKeys.KEY);
         printed.group(ExpectationKeys.EXPECTATIONS);
         return printed.text.toString();
     }
@@ -37,13 +39,17 @@ public final class PrintedScenario {
         keys(INDENT, group.keys());
     }
 
-    private void faults() {
+    /** Prints a list whose items have kinds. The keys that kinds share come first. */
+    private void list(Key<?> list) {
         text.append('\n');
-        comment("# ", FaultKeys.KEY.help().meaning());
-        FaultKeys.TIMING.forEach(key -> commentOn("#   ", key));
-        text.append(FaultKeys.KEY.name()).append(":\n");
-        for (KeyGroup<?> kind : FaultKeys.KINDS) {
-            variant(INDENT, kind);
+        comment("# ", list.help().meaning());
+        for (Key<?> key : list.help().keys()) {
+            commentOn("#   ", key);
+            nested("#" + INDENT, key.help());
+        }
+        text.append(list.name()).append(":\n");
+        for (KeyGroup<?> kind : list.help().kinds()) {
+            variant(INDENT, kind, list.help());
             text.append(INDENT).append("#- ").append(kind.example()).append('\n');
         }
     }
@@ -67,12 +73,12 @@ public final class PrintedScenario {
             commentOn(prefix + INDENT + " ", key);
             nested(prefix + INDENT, key.help());
         }
-        help.kinds().forEach(kind -> variant(prefix.substring(0, prefix.length() - 1), kind));
+        help.kinds().forEach(kind -> variant(prefix.substring(0, prefix.length() - 1), kind, help));
     }
 
-    private void variant(String indent, KeyGroup<?> kind) {
+    private void variant(String indent, KeyGroup<?> kind, KeyHelp list) {
         comment(indent + "# ", kind.name() + ": " + kind.meaning());
-        kind.keys().stream().filter(key -> !FaultKeys.isTiming(key)).forEach(key -> commentOn(indent + "#   ", key));
+        kind.keys().stream().filter(key -> !list.hasKey(key)).forEach(key -> commentOn(indent + "#   ", key));
     }
 
     private void commentOn(String prefix, Key<?> key) {

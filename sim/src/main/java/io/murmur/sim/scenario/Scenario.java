@@ -7,6 +7,7 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
 import io.murmur.sim.oracle.Theory;
@@ -40,7 +41,9 @@ public record Scenario(
         Workload workload,
         List<Fault> faults,
         Expectations expectations,
-        String summary) {
+        String summary,
+        FactPlan facts,
+        List<Operation> operations) {
     /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
 
@@ -77,10 +80,20 @@ public record Scenario(
             throw new IllegalArgumentException(
                     "loss in a region needs a network of at most " + Ways.REGIONS_MAX + " regions");
         }
+        if (topology == Topology.FLAT && (facts.perAgent() > 0 || !operations.isEmpty())) {
+            throw new IllegalArgumentException("facts and operations need topology hierarchical");
+        }
+        for (Operation operation : operations) {
+            if (operation.agent() >= places) {
+                throw new IllegalArgumentException(
+                        "an operation at agent " + operation.agent() + ", but the last is " + (places - 1));
+            }
+        }
         faults = List.copyOf(faults);
+        operations = List.copyOf(operations);
     }
 
-    /** Creates a scenario without a summary. */
+    /** Creates a scenario without a summary, facts or operations. */
     public Scenario(
             String name,
             int agents,
@@ -111,7 +124,9 @@ public record Scenario(
                 workload,
                 faults,
                 expectations,
-                "");
+                "",
+                FactPlan.NONE,
+                List.of());
     }
 
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
@@ -130,8 +145,7 @@ public record Scenario(
                 Network.LAN.withLoss(loss),
                 Workload.ONE_UPDATE,
                 List.of(),
-                Expectations.ARRIVAL,
-                "");
+                Expectations.ARRIVAL);
     }
 
     private static int roundsMax(int agents, int fanout, double loss) {
@@ -175,9 +189,12 @@ public record Scenario(
 
     /**
      * Returns this scenario applied to the running swarm of another, whose size, topology, timing, seed, settings,
-     * latency and regions it adopts.
+     * latency, regions and facts it adopts.
      */
     public Scenario onSwarmOf(Scenario others) {
+        if (facts.perAgent() > 0 && !facts.equals(others.facts)) {
+            throw new IllegalArgumentException("the saved swarm has other facts than the scenario");
+        }
         Network links = others.network;
         return new Scenario(
                 name,
@@ -195,7 +212,9 @@ public record Scenario(
                 workload,
                 faults,
                 expectations,
-                summary);
+                summary,
+                others.facts,
+                operations);
     }
 
     public Scenario withSeed(long another) {
@@ -256,6 +275,11 @@ public record Scenario(
     /** Returns the settings of the tree, or null in a flat swarm. */
     public @Nullable HierarchySettings hierarchy() {
         return topology == Topology.FLAT ? null : tuning.hierarchy();
+    }
+
+    /** Returns whether agents publish facts, or are asked to do anything. */
+    public boolean hasOperations() {
+        return facts.perAgent() > 0 || !operations.isEmpty();
     }
 
     /** Returns whether latencies are set, but the timing ignores them. */

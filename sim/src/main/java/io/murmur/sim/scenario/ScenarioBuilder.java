@@ -50,6 +50,8 @@ final class ScenarioBuilder {
                 workload,
                 faults,
                 base.expectations(),
-                base.summary());
+                base.summary(),
+                base.facts(),
+                base.operations());
     }
 }

@@ -120,6 +120,8 @@ final class ScenarioKeys {
             Key.nested(SETTINGS, "").storedIn("tuning"),
             NetworkKeys.KEY,
             Key.nested(WORKLOAD, ""),
+            OperationKeys.FACTS_KEY,
+            OperationKeys.KEY,
             FaultKeys.KEY,
             Key.nested(ExpectationKeys.EXPECTATIONS, ""));
 

@@ -58,7 +58,11 @@ public final class ScenarioReader {
             "tree-one-seed",
             "tree-halves",
             "tree-shrinks",
-            "tree-zone-outage");
+            "tree-zone-outage",
+            "tree-footprint",
+            "tree-gathers",
+            "tree-gathers-troubled",
+            "tree-keys");
 
     private ScenarioReader() {}
 

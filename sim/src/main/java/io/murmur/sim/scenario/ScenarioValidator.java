@@ -26,6 +26,7 @@ final class ScenarioValidator {
         validator.faults(listed);
         validator.workload();
         validator.expectations();
+        validator.problems.addAll(OperationValidator.problems(scenario));
         return List.copyOf(validator.problems);
     }
 
@@ -54,7 +55,7 @@ final class ScenarioValidator {
     /** Returns whether a fault selects no agents. */
     private static boolean affectsNoAgent(Fault fault) {
         return switch (fault) {
-            case Fault.Crash crash -> crash.of() != Fault.Victims.ZONE && crash.share() == 0 && crash.count() == 0;
+            case Fault.Crash crash -> !crash.of().isOne() && crash.share() == 0 && crash.count() == 0;
             case Fault.Leave leave -> leave.share() == 0 && leave.count() == 0;
             case Fault.Partition cut -> cut.share() == 0;
             case Fault.Clock clock -> clock.share() == 0;

@@ -84,20 +84,34 @@ final class Section {
 
     /** Reads an integer from {@code min} to {@code max}. */
     long whole(String key, long fallback, long min, long max) {
-        if (!has(key)) {
-            return fallback;
-        }
+        return has(key) ? whole(node(key), min, max) : fallback;
+    }
+
+    private static long whole(YamlNode node, long min, long max) {
         String what = "a whole number from " + min + " to " + max;
-        String text = text(node(key), what);
+        String text = text(node, what);
         try {
             long value = Long.parseLong(text.replace("_", ""));
             if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException notANumber) {
-            throw node(key).expected(what + ", not \"" + text + "\"");
+            throw node.expected(what + ", not \"" + text + "\"");
         }
-        throw node(key).expected(what + ", not " + text);
+        throw node.expected(what + ", not " + text);
+    }
+
+    /** Reads one integer from {@code min} to {@code max}, or a non-empty list of them. */
+    List<Integer> wholes(String key, int fallback, int min, int max) {
+        if (!has(key)) {
+            return List.of(fallback);
+        }
+        YamlNode node = node(key);
+        List<YamlNode> items = node.value() instanceof Yaml.Sequence ? items(node) : List.of(node);
+        if (items.isEmpty()) {
+            throw node.expected("at least one number");
+        }
+        return items.stream().map(item -> (int) whole(item, min, max)).toList();
     }
 
     /** Reads a number from 0 to {@code max}. */

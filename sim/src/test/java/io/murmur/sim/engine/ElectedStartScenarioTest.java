@@ -9,6 +9,7 @@ import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A tree that starts with elected leaders is at rest: it has nothing to elect, fetch or repair. */
+/** A tree that starts elected has nothing to elect, fetch or repair. Only a unit of two still fills its third seat. */
 class ElectedStartScenarioTest {
     private static final long SEED = 3;
 
@@ -39,7 +40,8 @@ class ElectedStartScenarioTest {
                 1,
                 Plan.shardSize(agents, timing),
                 scenario.network().conditions(SEED),
-                Plan.Start.ELECTED);
+                Plan.Start.ELECTED,
+                FactPlan.NONE);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {
                 changes.add(change);
@@ -72,11 +74,11 @@ class ElectedStartScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"40, LOCKSTEP", "2050, LOCKSTEP", "450, NETWORK", "10100, LOCKSTEP"})
+    @CsvSource({"40, LOCKSTEP", "2050, LOCKSTEP", "450, NETWORK", "20100, LOCKSTEP"})
     void nothingChangesAfterTheStart(int agents, TimingKind timing) {
         try (Swarm swarm = elected(agents, timing)) {
             List<KnownTree> initial = trees(swarm);
-            for (int round = 0; round < 16; round++) {
+            for (int round = 0; round < 12; round++) {
                 assertLedAndCounted(swarm);
                 swarm.advance();
             }

@@ -19,7 +19,10 @@ final class ScenarioKeysPage {
         page.part(NetworkKeys.LATENCY);
         page.part(NetworkKeys.REGIONS);
         page.part(NetworkKeys.WAYS);
-        page.faults();
+        page.table("`facts`: " + lower(OperationKeys.FACTS.meaning()), "", OperationKeys.FACTS.keys());
+        page.list("`operations`: a list of operations. Each has a `kind`, and some of these keys.", OperationKeys.KEY);
+        page.table("`expect`: " + OperationKeys.EXPECTED.meaning() + ".", "", OperationKeys.EXPECTED.keys());
+        page.list("`faults`: a list of faults. Each has a `kind`, and these keys schedule it.", FaultKeys.KEY);
         KeyGroup<?> expected = ExpectationKeys.EXPECTATIONS;
         page.table("`" + expected.name() + "`: " + lower(expected.meaning()), "", expected.keys());
         return page.page.toString();
@@ -34,7 +37,7 @@ final class ScenarioKeysPage {
             heading(
                     "A `" + part.name() + "` has a `kind`, which selects its other keys.",
                     "| kind | key | default | range | description |");
-            part.help().kinds().forEach(this::kind);
+            part.help().kinds().forEach(kind -> kind(kind, part.help()));
         } else {
             table(
                     "`" + part.name() + "`: " + part.help().meaning() + ".",
@@ -43,15 +46,15 @@ final class ScenarioKeysPage {
         }
     }
 
-    private void faults() {
-        table("`faults`: a list of faults. Each has a `kind`, and these keys schedule it.", "", FaultKeys.TIMING);
+    private void list(String intro, Key<?> list) {
+        table(intro, "", list.help().keys());
         page.append('\n');
         heading("", "| kind | key | default | range | description |");
-        FaultKeys.KINDS.forEach(this::kind);
+        list.help().kinds().forEach(kind -> kind(kind, list.help()));
     }
 
-    private void kind(KeyGroup<?> kind) {
-        List<Key<?>> times = kind.keys().stream().filter(FaultKeys::isTiming).toList();
+    private void kind(KeyGroup<?> kind, KeyHelp list) {
+        List<Key<?>> times = kind.keys().stream().filter(list::hasKey).toList();
         String when = times.stream().map(key -> "`" + key.name() + "`").collect(Collectors.joining(", "));
         page.append("| `%s` | %s | | | %s |%n".formatted(kind.name(), when, kind.meaning()));
         kind.keys().stream().filter(key -> !times.contains(key)).forEach(key -> row("| ", key));

@@ -35,9 +35,18 @@ class ScenarioKeysPageTest {
         List<Key<?>> root = new ArrayList<>(ScenarioKeys.SWARM);
         mappings.add(new Mapping("zzz: 1", root));
         for (KeyGroup<?> group : List.of(
-                ScenarioKeys.SETTINGS, ScenarioKeys.WORKLOAD, NetworkKeys.NETWORK, ExpectationKeys.EXPECTATIONS)) {
+                ScenarioKeys.SETTINGS,
+                ScenarioKeys.WORKLOAD,
+                OperationKeys.FACTS,
+                NetworkKeys.NETWORK,
+                ExpectationKeys.EXPECTATIONS)) {
             mappings.add(new Mapping(group.name() + ": {zzz: 1}", group.keys()));
         }
+        for (KeyGroup<?> kind : OperationKeys.KINDS) {
+            mappings.add(new Mapping(TREE + "operations: [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
+        }
+        mappings.add(
+                new Mapping(TREE + "operations: [{kind: tally, expect: {zzz: 1}}]", OperationKeys.EXPECTED.keys()));
         for (KeyGroup<?> kind : FaultKeys.KINDS) {
             mappings.add(new Mapping(TREE + "faults: [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
         }
@@ -58,7 +67,8 @@ class ScenarioKeysPageTest {
     void theReaderAcceptsExactlyTheDocumentedKeys(Mapping mapping) {
         String message = String.valueOf(
                 assertThrows(ScenarioException.class, () -> ScenarioReader.parse("test", "test.yaml", mapping.text)));
-        List<String> sections = List.of("kind", "settings", "network", "workload", "faults", "expectations");
+        List<String> sections =
+                List.of("kind", "settings", "network", "workload", "facts", "operations", "faults", "expectations");
         List<String> known = Stream.of(message.replaceAll("(?s).*expected one of |; did you mean.*", "")
                         .split(", "))
                 .filter(name -> !sections.contains(name))
@@ -81,6 +91,7 @@ class ScenarioKeysPageTest {
         assertEquals(
                 FaultKeys.KINDS.size(),
                 scenario.faults().stream().map(Fault::getClass).distinct().count());
+        assertEquals(OperationKeys.KINDS.size(), scenario.operations().size());
         assertEquals(2, scenario.network().regions().count());
     }
 

@@ -1,0 +1,61 @@
+package io.murmur.sim.facts;
+
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.protocol.random.SplitMix64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The facts with which agents start. Each agent's are a function of the seed and its index.
+ *
+ * @param tags the number of tags per agent, named tag0, tag1 and so on
+ * @param tagValues the number of values of each tag, from 0
+ * @param services the number of services, named service0 and so on. Each agent has one instance
+ * @param keys whether each agent publishes that it holds swarm key 1
+ */
+public record FactPlan(int tags, int tagValues, int services, boolean keys) {
+    /** The default number of values of a tag. */
+    public static final int TAG_VALUES = 100;
+
+    /** Agents publish nothing. */
+    public static final FactPlan NONE = new FactPlan(0, TAG_VALUES, 0, false);
+
+    /** A prime above any number of services, so that multiplying by it permutes them. */
+    private static final long STRIDE = 1_000_003;
+
+    /** Returns the number of entries that each agent publishes. */
+    public int perAgent() {
+        return (tags > 0 ? 1 : 0) + (services > 0 ? 1 : 0) + (keys ? 1 : 0);
+    }
+
+    /** Returns the name of a tag. */
+    public static String tagName(int number) {
+        return "tag" + number;
+    }
+
+    /** Returns an agent's tags. */
+    public Map<String, String> tagsOf(long seed, int index) {
+        Map<String, String> all = new TreeMap<>();
+        for (int tag = 0; tag < tags; tag++) {
+            all.put(tagName(tag), Integer.toString((int) (SplitMix64.unit(mix(seed, index, 0x7A6 + tag)) * tagValues)));
+        }
+        return all;
+    }
+
+    /**
+     * Returns the name of an agent's service, or the empty string if there are none. Each run of {@link #services}
+     * consecutive agents has every service once, in another order.
+     */
+    public String serviceOf(long seed, int index) {
+        return services == 0
+                ? ""
+                : "service" + Math.floorMod(index * STRIDE + (mix(seed, index / services, 0x5E7) >>> 2), services);
+    }
+
+    /** Returns the keys that an agent holds at first. */
+    public List<Integer> initialKeys() {
+        return keys ? List.of(1) : List.of();
+    }
+}

@@ -1,0 +1,167 @@
+package io.murmur.sim.operation;
+
+import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.BestQuery;
+import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.gather.query.HolderQuery;
+import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.Page;
+import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.choice.AgentSelector;
+import io.murmur.protocol.choice.RankedAgent;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import io.murmur.sim.engine.Population;
+import io.murmur.sim.engine.Swarm;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Compares the answers of gathers with the simulator's own knowledge of every agent. */
+final class GatherJudge {
+    private final Swarm swarm;
+    private final Truth truth;
+    private final FactPublisher facts;
+
+    GatherJudge(Swarm swarm, Truth truth, FactPublisher facts) {
+        this.swarm = swarm;
+        this.truth = truth;
+        this.facts = facts;
+    }
+
+    /**
+     * Records the differences from the truth, and returns the answer in words.
+     *
+     * @param asked the round before which the gather started
+     * @param held for a count of holders, those that there were then
+     */
+    @SuppressWarnings("unchecked") // a query determines the type of its answer
+    String judge(GatherQuery<?> query, Gathered<?> result, long asked, BitSet held, Judgement to) {
+        to.count("agents covered", result.coverage().agents(), truth.count(asked, index -> true));
+        Object answer = result.answer();
+        return switch (query) {
+            case MemberQuery members -> members(members, (Page<MemberQuery.Row>) answer, asked, to);
+            case BestQuery best -> best(best, (BestQuery.Best) answer, asked, to);
+            case HolderQuery holders -> holders(holders, (Integer) answer, asked, held, to);
+            case TallyQuery _ -> tally((Page<TallyQuery.Row>) answer, asked, to);
+            default -> throw new IllegalArgumentException("no operation asks " + query);
+        };
+    }
+
+    private String members(MemberQuery query, Page<MemberQuery.Row> page, long asked, Judgement to) {
+        BitSet matching = matching(query.filter());
+        to.count("matching", page.matching(), truth.count(asked, matching::get));
+        BitSet listed = listed(page.rows().stream().map(MemberQuery.Row::member).toList(), matching, asked, to);
+        long last = page.more() ? page.rows().getLast().member().id() : -1;
+        live(matching::get)
+                .filter(index -> !listed.get(index)
+                        && Long.compareUnsigned(swarm.population().id(index), last) <= 0)
+                .forEach(index -> to.lacks(index, truth.isCertain(index, asked)));
+        return String.format(Locale.ROOT, "the first %,d of %,d", page.rows().size(), page.matching());
+    }
+
+    private String best(BestQuery query, BestQuery.Best best, long asked, Judgement to) {
+        BitSet matching = matching(query.filter());
+        to.count("candidates", best.candidates(), truth.count(asked, matching::get));
+        BitSet listed = listed(best.agents().stream().map(RankedAgent::member).toList(), matching, asked, to);
+        List<Member> candidates = live(matching::get)
+                .mapToObj(index -> swarm.population().member(index, 0))
+                .toList();
+        for (RankedAgent chosen : AgentSelector.of(candidates, id -> null, query.request())) {
+            int index = Population.indexOf(chosen.member().address());
+            if (!listed.get(index)) {
+                to.lacks(index, truth.isCertain(index, asked) && outranksAny(chosen.member(), best, query));
+            }
+        }
+        return String.format(Locale.ROOT, "%d of %,d", best.agents().size(), best.candidates());
+    }
+
+    /** Returns whether a member would have been chosen before one that was, which may have died since. */
+    private static boolean outranksAny(Member member, BestQuery.Best best, BestQuery query) {
+        List<Member> rivals = best.agents().stream().map(RankedAgent::member).collect(Collectors.toList());
+        rivals.add(member);
+        return AgentSelector.of(rivals, id -> null, query.request()).stream()
+                .anyMatch(agent -> agent.member().equals(member));
+    }
+
+    /** Checks that the listed members are live and match, and returns their indices. */
+    private BitSet listed(List<Member> members, BitSet matching, long asked, Judgement to) {
+        BitSet listed = new BitSet();
+        for (Member member : members) {
+            int index = Population.indexOf(member.address());
+            if (!truth.isPossible(index, asked)) {
+                to.lists(index, false);
+            } else {
+                listed.set(index);
+                if (!truth.isLive(index) || !matching.get(index)) {
+                    to.lists(index, matching.get(index) || truth.isNew(index, asked));
+                }
+            }
+        }
+        return listed;
+    }
+
+    private String holders(HolderQuery query, int answered, long asked, BitSet before, Judgement to) {
+        BitSet now = holders(query);
+        to.count("holders", answered, truth.count(asked, now::get, index -> now.get(index) != before.get(index)));
+        return String.format(Locale.ROOT, "%,d holders", answered);
+    }
+
+    /** Returns the agents that hold an entry or a later one, running or not. */
+    @SuppressWarnings("ReferenceEquality") // neighbours share one state
+    BitSet holders(HolderQuery query) {
+        BitSet holders = new BitSet();
+        State last = null;
+        boolean holds = false;
+        for (int index = 0; index < truth.capacity(); index++) {
+            Agent agent = swarm.agent(index);
+            if (agent != null && agent.state() != last) {
+                last = agent.state();
+                Entry entry = last.get(query.key());
+                holds = entry != null && entry.version() >= query.version();
+            }
+            holders.set(index, agent != null && holds);
+        }
+        return holders;
+    }
+
+    private String tally(Page<TallyQuery.Row> page, long asked, Judgement to) {
+        Map<String, Integer> answered = new TreeMap<>();
+        live(index -> true).mapToObj(facts::keys).distinct().forEach(keys -> answered.put(value(keys), 0));
+        page.rows().forEach(row -> answered.put(row.value(), row.count()));
+        IntPredicate changing = index -> truth.isRecent(facts.keysRound(index), asked);
+        answered.forEach((keys, count) -> to.count(
+                "agents with keys [" + keys + "]",
+                count,
+                truth.count(asked, index -> value(facts.keys(index)).equals(keys), changing)));
+        return page.rows().stream()
+                .map(row -> String.format(Locale.ROOT, "%,d hold [%s]", row.count(), row.value()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String value(List<Integer> keys) {
+        return keys.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    /** Returns the agents whose tags pass a filter, running or not. */
+    private BitSet matching(MemberFilter filter) {
+        BitSet matching = new BitSet();
+        for (int index = 0; index < truth.capacity(); index++) {
+            matching.set(index, filter.where().isEmpty() || Where.all(filter.where(), facts.tags(index)));
+        }
+        return matching;
+    }
+
+    private IntStream live(IntPredicate matches) {
+        return IntStream.range(0, truth.capacity()).filter(truth::isLive).filter(matches);
+    }
+}

@@ -1,0 +1,124 @@
+package io.murmur.sim.operation;
+
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.gather.Coverage;
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.BestQuery;
+import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.gather.query.HolderQuery;
+import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.choice.SelectionRequest;
+import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.state.Entry;
+import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.operation.OperationResult.Verdict;
+import io.murmur.sim.scenario.Operation;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Starts gathers, and finishes their runs with the {@link GatherJudge}'s verdict. */
+final class Gathers {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    private final Swarm swarm;
+    private final GatherJudge judge;
+    private final Map<Long, Pending> pending = new HashMap<>();
+    private long numbers;
+
+    /** A gather without a result. {@code holders} had the entry that it counts when it started. */
+    private record Pending(Run run, BitSet holders) {}
+
+    Gathers(Swarm swarm, GatherJudge judge) {
+        this.swarm = swarm;
+        this.judge = judge;
+        this.numbers = swarm.age() << Integer.SIZE; // unlike those of an earlier scenario
+    }
+
+    /**
+     * Starts a gather.
+     *
+     * @param firstWrite the entry whose holders are counted; null if nothing has been written
+     */
+    Run start(Operation.Gather operation, Run.Start start, @Nullable Entry firstWrite) {
+        Run run = describe(operation, start);
+        GatherQuery<?> query = query(operation, start, firstWrite);
+        if (query == null) {
+            run.finish(Verdict.ABANDONED, 0, "nothing has been written");
+            return run;
+        }
+        long number = ++numbers;
+        pending.put(number, new Pending(run, query instanceof HolderQuery held ? judge.holders(held) : new BitSet()));
+        long withinNanos = operation.deadlineMillis() * NANOS_PER_MILLI;
+        if (start.agent() >= 0) {
+            swarm.command(
+                    start.agent(),
+                    agent -> ((Hierarchy) agent.extension()).gather(swarm.nowNanos(), number, query, withinNanos));
+        }
+        return run;
+    }
+
+    private static Run describe(Operation.Gather operation, Run.Start start) {
+        return switch (operation) {
+            case Operation.Members members -> run("members", members.where(), operation, start);
+            case Operation.Choose choose -> run("choose", choose.count() + " " + choose.where(), operation, start);
+            case Operation.Count _ -> run("count", "", operation, start);
+            case Operation.Tally _ -> run("tally", "", operation, start);
+        };
+    }
+
+    private static Run run(String kind, String what, Operation.Gather operation, Run.Start start) {
+        return new Run(kind, what.strip(), start, Family.GATHER, operation.expect());
+    }
+
+    private static @Nullable GatherQuery<?> query(Operation.Gather operation, Run.Start start, @Nullable Entry write) {
+        return switch (operation) {
+            case Operation.Members members -> new MemberQuery(filter(members.where()), 0, members.limit());
+            case Operation.Choose choose ->
+                new BestQuery(
+                        filter(choose.where()),
+                        new SelectionRequest(choose.count(), Map.of(), false, "task-" + start.round()));
+            case Operation.Count _ -> write == null ? null : new HolderQuery(write.key(), write.version());
+            case Operation.Tally _ -> new TallyQuery(filter(""), TallyQuery.By.KEYS);
+        };
+    }
+
+    private static MemberFilter filter(String where) {
+        return MemberFilter.live(Zone.NONE, where.isEmpty() ? List.of() : Where.parseAll(where));
+    }
+
+    /** Finishes the run of a gather, unless the kernel started it for its own purposes. */
+    void complete(int agent, GatherEvent.Completed<?> event) {
+        Pending asked = pending.get(event.number());
+        if (asked == null || asked.run.agent != agent || !asked.run.isOpen()) {
+            return;
+        }
+        pending.remove(event.number());
+        Gathered<?> result = event.result();
+        Judgement judgement = new Judgement(!result.partial());
+        String answer = judge.judge(event.query(), result, asked.run.round, asked.holders, judgement);
+        asked.run.finish(judgement.verdict(), result.durationNanos(), answer + coverage(result) + judgement.faults());
+    }
+
+    private static String coverage(Gathered<?> result) {
+        Coverage covered = result.coverage();
+        String all =
+                String.format(Locale.ROOT, "; covers %,d agents in %,d groups", covered.agents(), covered.groups());
+        return switch (result.outcome()) {
+            case WHOLE -> all;
+            case PARTIAL ->
+                all + ", missing " + covered.missingGroups() + " groups and " + covered.missingAgents() + " agents"
+                        + (covered.changing() ? ", tree changing" : "");
+            case CUT_OFF, THROTTLED, TOO_LARGE ->
+                all + ", " + result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
+    }
+}

@@ -1,0 +1,61 @@
+package io.murmur.sim.operation;
+
+import io.murmur.sim.operation.OperationResult.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the differences between one answer and the truth. */
+final class Judgement {
+    private static final int FAULTS_MAX = 3;
+
+    private final boolean whole;
+    private final List<String> faults = new ArrayList<>();
+    private boolean differs;
+
+    /** Takes whether the answer is called whole. */
+    Judgement(boolean whole) {
+        this.whole = whole;
+    }
+
+    /** Compares a count. Even a partial answer must not count too many. */
+    void count(String what, int answered, Truth.Range truth) {
+        differs |= answered != truth.exact();
+        if (answered > truth.most() || (whole && answered < truth.least())) {
+            fault(answered + " " + what + " instead of " + truth.exact());
+        }
+    }
+
+    /** Records that the answer lacks a live agent, which is a fault if it had to cover it. */
+    void lacks(int agent, boolean certain) {
+        differs = true;
+        if (whole && certain) {
+            fault("lacks agent " + agent);
+        }
+    }
+
+    /** Records that the answer lists an agent that does not belong there, which may have been true recently. */
+    void lists(int agent, boolean possible) {
+        differs = true;
+        if (!possible) {
+            fault("lists agent " + agent + ", which is dead or does not match");
+        }
+    }
+
+    private void fault(String what) {
+        if (faults.size() < FAULTS_MAX) {
+            faults.add(what);
+        }
+    }
+
+    Verdict verdict() {
+        if (!faults.isEmpty()) {
+            return Verdict.WRONG;
+        }
+        return !whole ? Verdict.PARTIAL : differs ? Verdict.STALE : Verdict.EXACT;
+    }
+
+    /** Returns the first faults as the end of a sentence, or the empty string. */
+    String faults() {
+        return faults.isEmpty() ? "" : "; but " + String.join(", ", faults);
+    }
+}

@@ -1,0 +1,193 @@
+package io.murmur.sim.operation;
+
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.sim.check.Bounds;
+import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.Population;
+import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.SwarmCounters;
+import io.murmur.sim.footprint.Footprint;
+import io.murmur.sim.footprint.FootprintMeter;
+import io.murmur.sim.operation.OperationResult.Verdict;
+import io.murmur.sim.scenario.Bootstrap;
+import io.murmur.sim.scenario.Operation;
+import io.murmur.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Drives the facts and operations of a scenario, as the agents' hosts and applications would. */
+public final class Operations {
+    private static final long PURPOSE = 0x09E2;
+    private static final int FACTS_CHECKED_EVERY = 25;
+
+    private final Scenario scenario;
+    private final Swarm swarm;
+    private final OperationEvents events;
+    private final Truth truth;
+    private final FactPublisher facts;
+    private final Gathers gathers;
+    private final OperationChecks checks;
+    private final int groupMax;
+    private final List<Run> runs = new ArrayList<>();
+    private final List<Measurement> measurements = new ArrayList<>();
+    private final List<Footprint> footprints = new ArrayList<>();
+    /** The swarm's counters before the current round's operations. */
+    private SwarmCounters counted;
+
+    private record Measurement(FootprintMeter meter, int rounds) {}
+
+    /** Takes the events that the swarm's sinks buffer. The scenario must have a tree. */
+    public Operations(Scenario scenario, Swarm swarm, OperationEvents events) {
+        this.scenario = scenario;
+        this.swarm = swarm;
+        this.events = events;
+        groupMax = Objects.requireNonNull(scenario.hierarchy()).formation().groupMax();
+        Bounds bounds = Bounds.of(
+                swarm.plan().settings(), groupMax, scenario.network().lossMax(), true, scenario.degradesLocalHealth());
+        boolean inPlace = scenario.bootstrap() == Bootstrap.ELECTED || swarm.age() > 0;
+        boolean settled = swarm.age() == 0 && (inPlace || scenario.facts().perAgent() == 0);
+        truth = new Truth(swarm, bounds.deathRounds(), settled);
+        facts = new FactPublisher(swarm, scenario.facts());
+        gathers = new Gathers(swarm, new GatherJudge(swarm, truth, facts));
+        checks = new OperationChecks(swarm);
+        counted = swarm.counters();
+        if (!inPlace) {
+            live().forEach(facts::publishInitial);
+        }
+    }
+
+    private IntStream live() {
+        return IntStream.range(0, truth.capacity()).filter(truth::isLive);
+    }
+
+    /**
+     * Starts the operations that are due before the next round. Returns whether any agent wrote a fact.
+     *
+     * @param firstWrite the workload's first write, or null if there is none yet
+     */
+    public boolean start(@Nullable Entry firstWrite) {
+        if (!scenario.hasFixedPopulation()) {
+            truth.update().stream().forEach(facts::publishInitial);
+        }
+        counted = swarm.counters();
+        for (int number = 0; number < scenario.operations().size(); number++) {
+            Operation operation = scenario.operations().get(number);
+            for (int i = 0; i < operation.at().size(); i++) {
+                if (operation.at().get(i) == swarm.rounds()) {
+                    start(operation, mix(mix(swarm.plan().seed(), PURPOSE), number, i), firstWrite);
+                }
+            }
+        }
+        return facts.flush();
+    }
+
+    private void start(Operation operation, long randomBits, @Nullable Entry firstWrite) {
+        switch (operation) {
+            case Operation.Gather gather ->
+                runs.add(gathers.start(gather, startAt(gather.agent(), randomBits), firstWrite));
+            case Operation.Keys keys ->
+                live().filter(index -> SplitMix64.unit(mix(randomBits, index)) < keys.share())
+                        .forEach(index -> facts.publishKeys(index, keys.holds()));
+            case Operation.Lookup _, Operation.Register _ -> throw new IllegalArgumentException("no service index");
+            case Operation.Measure measure ->
+                measurements.add(new Measurement(new FootprintMeter(swarm), measure.rounds()));
+        }
+    }
+
+    /** Returns a start at the given agent, or at the first live one from a random index. It is -1 if none can act. */
+    private Run.Start startAt(int given, long randomBits) {
+        int from = (int) (SplitMix64.unit(randomBits) * truth.capacity());
+        IntStream candidates = given == Operation.RANDOM
+                ? IntStream.range(from, from + truth.capacity()).map(index -> index % truth.capacity())
+                : IntStream.of(given);
+        int agent = candidates
+                .filter(index -> truth.isLive(index) && !swarm.paused(index))
+                .findFirst()
+                .orElse(-1);
+        return new Run.Start(agent, swarm.rounds(), swarm.nowNanos());
+    }
+
+    /** Collects the answers of the round that has just ended. */
+    public void poll() {
+        charge();
+        List<OperationEvents.Seen> seen = events.drain();
+        for (OperationEvents.Seen each : seen) {
+            if (each.event() instanceof Event.MemberChanged changed) {
+                int index = Population.indexOf(changed.member().address());
+                truth.declared(index, changed.member().status() == Status.DEAD);
+            }
+        }
+        for (OperationEvents.Seen each : seen) {
+            if (each.event() instanceof GatherEvent.Completed<?> completed) {
+                gathers.complete(each.agent(), completed);
+            }
+        }
+        for (Run run : runs) {
+            if (run.isOpen() && !truth.isLive(run.agent)) {
+                run.finish(Verdict.ABANDONED, swarm.nowNanos() - run.startNanos, "the agent is not running");
+            }
+        }
+        measurements.removeIf(each -> each.meter.rounds() >= each.rounds && footprints.add(each.meter.finish()));
+        if (swarm.rounds() % FACTS_CHECKED_EVERY == 0) {
+            checkFacts();
+        }
+    }
+
+    /** Divides the round's datagrams of each family among its open runs. */
+    private void charge() {
+        SwarmCounters now = swarm.counters();
+        List<Run> open = runs.stream().filter(Run::isOpen).toList();
+        for (Run run : open) {
+            long sharing =
+                    open.stream().filter(other -> other.family == run.family).count();
+            run.charge(now.sent(run.family) - counted.sent(run.family), sharing);
+        }
+    }
+
+    private void checkFacts() {
+        int registered = scenario.operations().stream()
+                .mapToInt(operation ->
+                        operation instanceof Operation.Register ? operation.at().size() : 0)
+                .sum();
+        checks.checkFacts(groupMax * (scenario.facts().perAgent() + 1) + registered); // one more for changed keys
+    }
+
+    /** Returns a random live agent with an instance that a watch lists, or -1. */
+    public int watchedAgent(long randomBits) {
+        return -1;
+    }
+
+    /** Returns whether every operation has started and ended. */
+    public boolean isOver() {
+        return scenario.operations().stream()
+                        .allMatch(operation -> operation.at().getLast() < swarm.rounds())
+                && runs.stream().noneMatch(Run::isOpen)
+                && measurements.isEmpty()
+                && facts.isIdle();
+    }
+
+    /** Returns the results. Call once, when the run has finished, and before {@link #violations}. */
+    public OperationSummary finish() {
+        List<OperationResult> results = new ArrayList<>();
+        for (Run run : runs) {
+            results.add(run.result(swarm.nowNanos()));
+            checks.check(results.getLast(), run.expected, scenario.agents());
+        }
+        footprints.forEach(checks::check);
+        checkFacts();
+        return new OperationSummary(results, footprints);
+    }
+
+    public List<Violation> violations() {
+        return checks.violations();
+    }
+}

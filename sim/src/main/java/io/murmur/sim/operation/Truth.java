@@ -1,0 +1,155 @@
+package io.murmur.sim.operation;
+
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.sim.engine.Swarm;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which agents are really members, and since when. No agent can know of a change at once, so an answer may ignore any
+ * change within a bound before its question.
+ */
+final class Truth {
+    /** Earlier than any round by more than any bound. */
+    static final int LONG_AGO = Integer.MIN_VALUE / 2;
+
+    private final Swarm swarm;
+    private final int boundRounds;
+    private final BitSet live = new BitSet();
+    /** The live agents that a peer has declared dead, and that have not refuted it yet. */
+    private final BitSet buried = new BitSet();
+
+    private final @Nullable Agent[] processes;
+    /** When each agent last started, or published its first facts. */
+    private final int[] upRounds;
+
+    private final int[] downRounds;
+    /** When each agent was last wrongly taken for dead. */
+    private final int[] doubtedRounds;
+
+    /**
+     * Records the running agents.
+     *
+     * @param boundRounds how long a change may take to become known
+     * @param settled whether they already have their facts
+     */
+    Truth(Swarm swarm, int boundRounds, boolean settled) {
+        this.swarm = swarm;
+        this.boundRounds = boundRounds;
+        processes = new Agent[swarm.capacity()];
+        upRounds = longAgo(swarm.capacity());
+        downRounds = longAgo(swarm.capacity());
+        doubtedRounds = longAgo(swarm.capacity());
+        var _ = update();
+        if (settled) {
+            Arrays.fill(upRounds, LONG_AGO);
+        }
+    }
+
+    static int[] longAgo(int agents) {
+        int[] rounds = new int[agents];
+        Arrays.fill(rounds, LONG_AGO);
+        return rounds;
+    }
+
+    /** Looks at every agent. Returns those whose process has just become a member. */
+    @SuppressWarnings("ReferenceEquality") // a restart creates another object
+    BitSet update() {
+        BitSet started = new BitSet();
+        int round = (int) swarm.rounds();
+        for (int index = 0; index < processes.length; index++) {
+            Agent agent = swarm.agent(index);
+            boolean up = agent != null
+                    && swarm.running(index)
+                    && !swarm.suspended(index)
+                    && agent.lifecycle() == Lifecycle.READY;
+            boolean fresh = up && agent != processes[index];
+            if (fresh) {
+                started.set(index);
+                processes[index] = agent;
+            }
+            upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
+            downRounds[index] = !up && live.get(index) ? round : downRounds[index];
+            live.set(index, up);
+        }
+        buried.and(live);
+        return started;
+    }
+
+    /** Records that a peer has declared an agent dead, or has taken that back. */
+    void declared(int index, boolean dead) {
+        if (index >= 0 && live.get(index)) {
+            buried.set(index, dead);
+            doubtedRounds[index] = (int) swarm.rounds();
+        }
+    }
+
+    int capacity() {
+        return processes.length;
+    }
+
+    int boundRounds() {
+        return boundRounds;
+    }
+
+    boolean isLive(int index) {
+        return index >= 0 && live.get(index);
+    }
+
+    /** Returns the round before which an agent stopped, or {@link #LONG_AGO}. */
+    int downRound(int index) {
+        return downRounds[index];
+    }
+
+    /** Returns whether a change is too recent for a question of round {@code asked} to reflect it. */
+    boolean isRecent(int changeRound, long asked) {
+        return changeRound >= asked - boundRounds;
+    }
+
+    /** Returns whether an agent's facts may not have reached its group yet. */
+    boolean isNew(int index, long asked) {
+        return isRecent(upRounds[index], asked);
+    }
+
+    /** Returns whether a whole answer must cover an agent. */
+    boolean isCertain(int index, long asked) {
+        return live.get(index) && !isNew(index, asked) && !buried.get(index) && !isRecent(doubtedRounds[index], asked);
+    }
+
+    /** Returns whether an answer may list an agent as live. */
+    boolean isPossible(int index, long asked) {
+        return index >= 0 && index < processes.length && (live.get(index) || isRecent(downRounds[index], asked));
+    }
+
+    /** Counts the agents that have a property which their facts decide. */
+    Range count(long asked, IntPredicate matches) {
+        return count(asked, matches, index -> false);
+    }
+
+    /**
+     * Counts the agents that have a property.
+     *
+     * @param changing the agents whose property an answer may get wrong
+     */
+    Range count(long asked, IntPredicate matches, IntPredicate changing) {
+        int least = 0;
+        int exact = 0;
+        int most = 0;
+        for (int index = 0; index < processes.length; index++) {
+            if (isPossible(index, asked)) {
+                boolean match = matches.test(index);
+                boolean unsure = changing.test(index);
+                least += match && !unsure && isCertain(index, asked) ? 1 : 0;
+                exact += match && live.get(index) ? 1 : 0;
+                most += match || unsure || isNew(index, asked) ? 1 : 0;
+            }
+        }
+        return new Range(least, exact, most);
+    }
+
+    /** A true count, and the bounds within which a whole answer must be. */
+    record Range(int least, int exact, int most) {}
+}

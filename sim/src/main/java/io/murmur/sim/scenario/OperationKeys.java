@@ -1,0 +1,221 @@
+package io.murmur.sim.scenario;
+
+import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.gather.query.PagedQuery;
+import io.murmur.protocol.choice.SelectionRequest;
+import io.murmur.sim.facts.FactPlan;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The keys under {@code facts} and {@code operations}, with one group for each kind of operation. */
+final class OperationKeys {
+    private static final int TAGS_MAX = 16;
+    private static final int SERVICES_MAX = 1_000_000;
+    private static final int KEY_NUMBER_MAX = 65_535;
+    private static final int DEADLINE_MILLIS_MAX = 60_000;
+    private static final Pattern SERVICE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    static final KeyGroup<FactPlan> FACTS = KeyGroup.of(
+            "facts",
+            FactPlan.class,
+            "What every agent of a tree publishes in its group. With `bootstrap: elected`, it is in place at the start.",
+            "",
+            Key.integer("tags", 0, 0, TAGS_MAX, "the number of tags per agent, named `tag0`, `tag1` and so on"),
+            Key.integer(
+                    "tagValues",
+                    FactPlan.TAG_VALUES,
+                    1,
+                    SERVICES_MAX,
+                    "each tag has a random value from 0 to one less than this"),
+            Key.integer(
+                    "services",
+                    0,
+                    0,
+                    SERVICES_MAX,
+                    "the number of services, named `service0` and so on; each agent runs one of them"),
+            Key.flag("keys", false, "whether each agent publishes that it holds swarm key 1"));
+
+    static final Key<FactPlan> FACTS_KEY = Key.nested(FACTS, "");
+
+    static final KeyGroup<Operation.Expected> EXPECTED = KeyGroup.of(
+            "expect",
+            Operation.Expected.class,
+            "what the operation must achieve each time; 0 disables a limit",
+            "",
+            Key.flag("exact", false, "the answer is whole, and equals the simulator's own"),
+            Key.integer("withinMillis", 0, "the limit on its simulated time, in ms"),
+            Key.decimal("datagramsPerAgent", 0, 1_000, "the limit on its datagrams, divided by the number of agents"),
+            Key.integer("goneWithinMillis", 0, "how long a watch may list an instance whose agent has crashed, in ms"),
+            Key.integer("groupGoneWithinMillis", 0, "the same if the agent's whole group has crashed"));
+
+    private static final Key<List<Integer>> AT = Key.of(
+                    "at",
+                    KeyHelp.ofChoice(
+                            "0", "rounds", "the round before which the operation starts, or a list of such rounds"),
+                    operation -> operation.wholes("at", 0, 0, ScenarioKeys.ROUNDS_MAX).stream()
+                            .sorted()
+                            .toList())
+            .encodedBy((_, rounds) -> rounds.size() == 1 ? rounds.getFirst() : rounds);
+    private static final Key<Integer> AGENT = Key.of(
+                    "agent",
+                    KeyHelp.ofChoice("a random one", "an index", "the agent that does it, counted from 0"),
+                    operation -> (int) operation.whole("agent", Operation.RANDOM, 0, ScenarioKeys.AGENTS_MAX - 1))
+            .omitting(Operation.RANDOM);
+    private static final Key<Integer> DEADLINE = Key.integer(
+            "deadlineMillis", 3_000, 1, DEADLINE_MILLIS_MAX, "when a gather settles for a partial answer, in ms");
+    private static final Key<Operation.Expected> EXPECT = Key.nested(EXPECTED, "");
+
+    /** The keys that several kinds have. They are documented once. */
+    static final List<Key<?>> COMMON = List.of(AT, AGENT, DEADLINE, EXPECT);
+
+    private static final Key<String> WHERE = Key.of(
+                    "where",
+                    KeyHelp.ofChoice("", "text", "conditions on tags, such as `tag0=7,tag1!=3`"),
+                    OperationKeys::where)
+            .omitting("");
+    private static final Key<String> SERVICE =
+            Key.of("service", KeyHelp.ofChoice("service0", "a name", "the service's name"), OperationKeys::service);
+
+    static final List<KeyGroup<?>> KINDS = List.of(
+            kind(
+                    "members",
+                    Operation.Members.class,
+                    "lists live members, as `murmur members --where`",
+                    "at: 20, expect: {exact: true}",
+                    AT,
+                    AGENT,
+                    WHERE,
+                    Key.integer("limit", 100, 1, PagedQuery.LIMIT_MAX, "the size of the page"),
+                    DEADLINE,
+                    EXPECT),
+            kind(
+                    "choose",
+                    Operation.Choose.class,
+                    "chooses agents for a task, as `murmur choose`",
+                    "at: 21, count: 5",
+                    AT,
+                    AGENT,
+                    WHERE,
+                    Key.integer("count", 1, 1, SelectionRequest.COUNT_MAX, "the number of agents"),
+                    DEADLINE,
+                    EXPECT),
+            kind(
+                    "count",
+                    Operation.Count.class,
+                    "counts the holders of the workload's first write, as `murmur count --key`",
+                    "at: [22, 32]",
+                    AT,
+                    AGENT,
+                    DEADLINE,
+                    EXPECT),
+            kind(
+                    "keys",
+                    Operation.Keys.class,
+                    "agents publish that they hold other swarm keys, as in a change of keys",
+                    "at: 23, holds: [2, 1]",
+                    AT,
+                    Key.of(
+                            "holds",
+                            KeyHelp.ofChoice("1", "key numbers", "the numbers of the keys, primary first"),
+                            operation -> operation.wholes("holds", 1, 0, KEY_NUMBER_MAX)),
+                    Key.decimal("share", 1, 1, "the fraction of the running agents")),
+            kind(
+                    "tally",
+                    Operation.Tally.class,
+                    "counts live members by the keys that they hold, as `murmur keys`",
+                    "at: 40",
+                    AT,
+                    AGENT,
+                    DEADLINE,
+                    EXPECT),
+            kind(
+                    "lookup",
+                    Operation.Lookup.class,
+                    "looks up the instances of a service",
+                    "at: 20, service: web, watch: true",
+                    AT,
+                    AGENT,
+                    SERVICE,
+                    Key.flag("watch", false, "whether the agent keeps watching until the run ends"),
+                    EXPECT),
+            kind(
+                    "register",
+                    Operation.Register.class,
+                    "an agent adds an instance of a service, and each watch of that service must come to list it",
+                    "at: 25, service: web",
+                    AT,
+                    AGENT,
+                    SERVICE,
+                    EXPECT),
+            kind(
+                    "measure",
+                    Operation.Measure.class,
+                    "measures the entries, heap and traffic of the median agent and of the heaviest leader",
+                    "at: 50",
+                    AT,
+                    Key.integer(
+                            "rounds", 10, 1, ScenarioKeys.ROUNDS_MAX, "the rounds over which traffic is measured")));
+
+    /** The key {@code operations} itself. */
+    static final Key<List<Operation>> KEY = Key.of(
+                    "operations",
+                    KeyHelp.ofNested(
+                            "",
+                            "What agents of a tree are asked to do. Each has a kind and a time.",
+                            "",
+                            COMMON,
+                            KINDS),
+                    root -> root.sections("operations").stream()
+                            .map(OperationKeys::operation)
+                            .toList())
+            .encodedBy((_, operations) -> operations.stream()
+                    .map(operation -> KeyGroup.writeVariant(KINDS, operation))
+                    .toList())
+            .omitting(List.of());
+
+    private OperationKeys() {}
+
+    private static <R> KeyGroup<R> kind(String name, Class<R> type, String meaning, String example, Key<?>... keys) {
+        return KeyGroup.of(name, type, meaning, "{kind: " + name + ", " + example + "}", keys);
+    }
+
+    private static Operation operation(Section section) {
+        List<String> kinds = KeyGroup.names(KINDS);
+        if (!section.has(KeyGroup.KIND)) {
+            throw section.place().expected("a kind: one of " + String.join(", ", kinds));
+        }
+        return (Operation) KeyGroup.readVariant(KINDS, section.word(KeyGroup.KIND, "", kinds), section);
+    }
+
+    /** Reads conditions, which may name only the tags that agents have. */
+    private static String where(Section operation) {
+        String text = operation.text("where");
+        List<String> tags = IntStream.range(0, operation.parent().get(FACTS_KEY).tags())
+                .mapToObj(FactPlan::tagName)
+                .toList();
+        List<Where> conditions;
+        try {
+            conditions = text.isEmpty() ? List.of() : Where.parseAll(text);
+        } catch (IllegalArgumentException malformed) {
+            throw operation.place().expected("where to be like tag0=7 or tag0!=7, not \"" + text + "\"");
+        }
+        for (Where condition : conditions) {
+            if (!tags.contains(condition.name())) {
+                String known = tags.isEmpty() ? "facts.tags is 0" : "they have " + String.join(", ", tags);
+                throw operation.place().expected("a tag that agents have, not " + condition.name() + ": " + known);
+            }
+        }
+        return text;
+    }
+
+    private static String service(Section operation) {
+        String name = operation.has("service") ? operation.text("service") : "service0";
+        if (!SERVICE_NAME.matcher(name).matches()) {
+            throw operation
+                    .place()
+                    .expected("a service of lower-case letters, digits and hyphens, not \"" + name + "\"");
+        }
+        return name;
+    }
+}
