@@ -150,7 +150,8 @@ public final class SendLimiter {
 
     private short currentLoad() {
         long ofDatagrams = (long) LOAD_MAX * (sent + sentUrgent) / budget.datagramsMax();
-        return (short) Math.max(ofDatagrams, (long) LOAD_MAX * bytes / budget.bytesMax());
+        long ofBytes = Math.ceilDiv((long) LOAD_MAX * bytes, budget.bytesMax()); // any traffic is some load
+        return (short) Math.max(ofDatagrams, ofBytes);
     }
 
     /** Rolls over to the interval of the current input, if necessary. */
