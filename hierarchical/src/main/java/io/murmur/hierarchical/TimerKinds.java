@@ -29,6 +29,9 @@ public final class TimerKinds {
     /** A leaving agent's check whether its group ends with it. */
     public static final int FAREWELL = Timer.EXTENSION + 27;
 
+    /** Probes owners of expiring keys, and starts the search for an agent. */
+    public static final int VALUES = Timer.EXTENSION + 30;
+
     /** The voters' periodic tick while a question is open. */
     public static final int DECISIONS = Timer.EXTENSION + 32;
     /** A timeout within an agreement round. */

@@ -25,6 +25,7 @@ import io.murmur.hierarchical.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.values.Values;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.wire.DecodeResult;
 import io.murmur.hierarchical.wire.ElectionReader;
@@ -61,6 +62,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     private final @Nullable Decisions decisions;
     /** Null while no gather involves this agent. */
     private @Nullable Gather gather;
+    /** Null until a large value, a replica count or an expiring key involves this agent. */
+    private @Nullable Values values;
     /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
     private @Nullable Startup startup;
     /** Null if the swarm cannot have flat agents. */
@@ -189,6 +192,14 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     }
 
     @Override
+    public Values links() {
+        if (values == null) {
+            values = new Values(local, groups, settings.intervalNanos());
+        }
+        return values;
+    }
+
+    @Override
     public TreeDissemination dissemination() {
         return dissemination;
     }
@@ -269,12 +280,14 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
 
     @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        if (body.first() != Family.GATHER) { // requesters would evict the addresses of unit members
+        if (body.first() != Family.GATHER
+                && body.first() != Family.VALUES) { // requesters would evict the addresses of unit members
             groups.addresses().put(datagram.sender(), reply.to());
         }
         switch (body.first()) {
             case Family.ELECTION -> onElectionMessage(body, datagram.sender());
             case Family.GATHER -> gather().receive(body, datagram.sender(), reply);
+            case Family.VALUES -> links().receive(body, datagram.sender(), reply);
             case Family.SPREAD -> dissemination.receive(body, datagram, reply);
             case Family.TREE -> onTreeMessage(body, datagram, reply);
             case Family.LEGACY -> {
@@ -378,6 +391,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
             case TimerKinds.BRIDGE -> bridged(flat -> flat.fire(Timer.turn(token)));
             case TimerKinds.TICK -> tick();
             case TimerKinds.GATHER -> gather().fire();
+            case TimerKinds.VALUES -> links().fire(Timer.turn(token), gather());
             case TimerKinds.ORDERS -> treeProtocol.flushOrders();
             case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
@@ -441,6 +455,9 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
             startup = null;
         }
         treeProtocol.tick();
+        if (values != null) {
+            values.tick();
+        }
         treeProtocol.legacy().tick();
         keeper.tick(hasLegacyMembers());
         local.limiter().reserveForElection(!groups.areLed());

@@ -10,6 +10,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an agent's gathers: those that it starts, and the shares that others ask it to cover. Inputs only change state;
@@ -40,12 +41,19 @@ public final class Gather {
     private boolean changed;
     private long dueNanos = Long.MAX_VALUE;
 
+    /** A gather that this agent has started, for a caller within the kernel. */
+    public interface Pending<A> {
+        /** Returns the result, or null while the gather is running. */
+        @Nullable
+        Gathered<A> result();
+    }
+
     public Gather(GatherContext context) {
         this.context = context;
     }
 
     /** Starts a gather. Its result is emitted by {@link #advance} as {@link GatherEvent.Completed}, by the deadline. */
-    public <A> void start(long number, GatherQuery<A> query, long withinNanos) {
+    public <A> Pending<A> start(long number, GatherQuery<A> query, long withinNanos) {
         OwnGather<A> gather = new OwnGather<>(context, number, query, Math.clamp(withinNanos, 0, WITHIN_NANOS_MAX));
         if (!gather.isLocal() && own.size() >= OWN_MAX) {
             gather.abandon(Gathered.Outcome.THROTTLED);
@@ -56,6 +64,7 @@ public final class Gather {
         }
         own.add(gather);
         changed = true;
+        return gather;
     }
 
     /** Handles a message of the gather family. */

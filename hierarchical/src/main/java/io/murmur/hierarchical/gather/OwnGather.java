@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A gather that this agent started. It asks the top for the whole swarm. If the top does not respond, it asks the
  * units below, and in the end answers for its own group.
  */
-final class OwnGather<A> {
+final class OwnGather<A> implements Gather.Pending<A> {
     private final GatherContext context;
     private final long number;
     private final long startNanos;
@@ -21,12 +21,19 @@ final class OwnGather<A> {
     /** Why the answer cannot be whole; null while it can. */
     private Gathered.@Nullable Outcome failure;
 
+    private @Nullable Gathered<A> result;
+
     OwnGather(GatherContext context, long number, GatherQuery<A> query, long withinNanos) {
         this.context = context;
         this.number = number;
         this.startNanos = context.local().nowNanos();
         this.task = new Task<>(context, query, startNanos + withinNanos);
         this.level = context.groups().tree().top();
+    }
+
+    @Override
+    public @Nullable Gathered<A> result() {
+        return result;
     }
 
     Task<A> task() {
@@ -99,7 +106,7 @@ final class OwnGather<A> {
         Coverage coverage = task.coverage().plus(Coverage.missing(failure == null ? 0 : 1));
         Gathered.Outcome outcome =
                 failure != null ? failure : coverage.partial() ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE;
-        Gathered<A> result =
+        result =
                 new Gathered<>(task.answer(), coverage, outcome, context.local().nowNanos() - startNanos);
         context.local().observe(new GatherEvent.Completed<>(number, task.query(), result));
     }

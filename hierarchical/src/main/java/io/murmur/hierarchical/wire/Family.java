@@ -24,6 +24,9 @@ public final class Family {
     /** Detection of agents of older releases. */
     public static final int LEGACY = 8;
 
+    /** Probes of the owners of expiring keys, and samples of agents that can confirm a write. */
+    public static final int VALUES = 9;
+
     private Family() {}
 
     /** Returns whether a datagram contains a message of any of these families. */

@@ -35,9 +35,16 @@ public final class GrownTree {
 
     /** Starts the agents. The tree may still be forming. */
     public GrownTree(int size, int groupMax, long seed) {
-        HierarchySettings settings =
-                HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, 2));
-        swarm = new Swarm(Settings.lan(), seed)
+        this(
+                size,
+                Settings.lan(),
+                HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, 2)),
+                seed);
+    }
+
+    /** Starts agents with other settings. */
+    public GrownTree(int size, Settings protocol, HierarchySettings settings, long seed) {
+        swarm = new Swarm(protocol, seed)
                 .extending(local ->
                         new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
         swarm.join();

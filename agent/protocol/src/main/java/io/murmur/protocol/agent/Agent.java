@@ -214,6 +214,7 @@ public final class Agent {
             case Timer.HEAL -> membership.discovery().heal(turn);
             case Timer.LEAVE -> stop(turn);
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
+            case Timer.CONTENT -> gossip.contents().fire();
             case Timer.EXPIRY -> writes.onExpiryTimer(turn);
             default -> {
                 if (Timer.kind(token) < Timer.EXTENSION) {
@@ -309,16 +310,13 @@ public final class Agent {
         return fetching(gossip.contents().fetch(reference));
     }
 
-    /** Fetches a member's public key, like {@link #fetch}. See {@link PublicKeyContent}. */
+    /** Fetches an agent's public key, like {@link #fetch}. See {@link PublicKeyContent}. */
     public boolean fetchKey(long nowNanos, long member) {
         local.now(nowNanos);
         return fetching(gossip.contents().fetchKey(member));
     }
 
     private boolean fetching(boolean started) {
-        if (started) {
-            gossip.expedite(); // retries run in gossip rounds, which are far apart after back-off
-        }
         followUp();
         return started;
     }

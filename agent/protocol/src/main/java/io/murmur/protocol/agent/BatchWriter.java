@@ -1,16 +1,18 @@
 package io.murmur.protocol.agent;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
-import io.murmur.protocol.expiry.KeyExpirer;
+import io.murmur.protocol.expiry.ExpiryWrite;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,8 +96,28 @@ final class BatchWriter {
         });
     }
 
-    /** Renews or deletes an expiry record. Does nothing if the state is full; the update is then requested again. */
-    void updateRecord(KeyExpirer.RecordUpdate update) {
+    /** Makes a write for expiring keys. Does nothing if the state is full; the write is then requested again. */
+    void write(ExpiryWrite request) {
+        switch (request) {
+            case ExpiryWrite.RecordUpdate update -> updateRecord(update);
+            case ExpiryWrite.Rewrite(Entry entry) -> {
+                EntryDraft.Content content = entry.kind() == Kind.REFERENCE
+                        ? new EntryDraft.LargeValue(entry.reference(), entry.referenceBytes())
+                        : new EntryDraft.Value(Bytes.of(entry.value()));
+                write(new EntryDraft(Bytes.of(entry.keyBytes()), content, entry.scope(), new Lifetime(0, true)));
+            }
+            case ExpiryWrite.Reserved(Bytes name, Bytes value, Lifetime lifetime) -> {
+                EntryDraft.Content content = value == null ? new EntryDraft.Deletion() : new EntryDraft.Value(value);
+                write(new EntryDraft(records.ownKey(name), content, Scope.SWARM, lifetime));
+            }
+        }
+    }
+
+    private void write(EntryDraft draft) {
+        BatchOutcome _ = write(List.of(draft), null);
+    }
+
+    private void updateRecord(ExpiryWrite.RecordUpdate update) {
         Entry about = update.entry();
         Entry written = about == null
                 ? records.tombstone(update.expiryRecord())

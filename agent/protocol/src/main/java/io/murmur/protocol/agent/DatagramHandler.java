@@ -41,7 +41,7 @@ final class DatagramHandler {
             if (isOfOwnGroup(datagram)) {
                 membership.applyClaims(datagram);
             }
-            gossip.merger().mergeReceived(datagram, reply.reach());
+            gossip.merger().mergeReceived(datagram, reply);
         }
         Message.Digest digest = null;
         for (int i = 0; i < datagram.size(); i++) {

@@ -1,6 +1,7 @@
 package io.murmur.protocol.agent;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryWrite;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.Gossip;
@@ -177,13 +178,13 @@ final class EntryWriter {
             return false;
         }
         expirer.process();
-        List<KeyExpirer.RecordUpdate> updates = expirer.drainUpdates();
+        List<ExpiryWrite> updates = expirer.drainUpdates();
         boolean silent =
                 local.lifecycle() == Lifecycle.SILENT || local.lifecycle().leaving();
         if (updates.isEmpty() || silent || !gossip.ready()) { // skipped updates are requested again later
             return false;
         }
-        updates.forEach(batchWriter()::updateRecord);
+        updates.forEach(batchWriter()::write);
         return true;
     }
 

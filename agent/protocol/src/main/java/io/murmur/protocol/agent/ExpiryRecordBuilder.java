@@ -10,10 +10,12 @@ import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
+import java.util.List;
 
 /**
  * Builds expiring entries and their expiry records.
@@ -96,6 +98,12 @@ final class ExpiryRecordBuilder {
 
     private Origin origin(Scope scope) {
         return new Origin(local.clock().tick(local.wallNanos()), local.id(), scope);
+    }
+
+    /** Returns this agent's owned key for a name. */
+    Bytes ownKey(Bytes name) {
+        return Bytes.of(OwnedName.of(List.of(self(local.tools().hasher())), name.toArray())
+                .key());
     }
 
     /** Returns this agent's identity as owned keys encode it. Without a key pair, only the id is set. */

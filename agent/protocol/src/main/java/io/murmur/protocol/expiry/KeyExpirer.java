@@ -2,10 +2,12 @@ package io.murmur.protocol.expiry;
 
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
@@ -41,7 +43,13 @@ public final class KeyExpirer {
 
     private final Map<Hash, Due> queued = new HashMap<>();
     private final OwnerLiveness owners;
-    private final List<RecordUpdate> updates = new ArrayList<>(1);
+    private final Extension extension;
+    private final List<ExpiryWrite> updates = new ArrayList<>(1);
+    /** This agent's entries that expire only with it, by their keys in {@link ExpiryIndex}. */
+    private final Map<Hash, Entry> own = new HashMap<>();
+    /** Null until this agent has a swarm-scoped key that expires with it. */
+    private @Nullable OwnPresence presence;
+
     private ExpiryIndex expiries = ExpiryIndex.NONE;
     private long turn;
     private long scheduledMillis = Long.MAX_VALUE;
@@ -78,19 +86,20 @@ public final class KeyExpirer {
         }
     }
 
-    /**
-     * A change to one of this agent's expiry records, which no other agent can write.
-     *
-     * @param expiryRecord the current record
-     * @param entry the entry that needs a new record, or null to delete the record
-     */
-    public record RecordUpdate(Entry expiryRecord, @Nullable Entry entry) {}
-
-    public KeyExpirer(AgentContext local, Timing timing, Completeness completeness) {
+    public KeyExpirer(AgentContext local, Timing timing, Completeness completeness, Extension extension) {
         this.local = local;
         this.timing = timing;
         this.completeness = completeness;
-        this.owners = new OwnerLiveness(local);
+        this.extension = extension;
+        this.owners = new OwnerLiveness(local, timing.retentionNanos / NANOS_PER_MILLI / 2, updates);
+        if (extension.links() instanceof OwnerLiveness.Monitor monitor) {
+            monitor.monitor(owners);
+        }
+    }
+
+    /** Returns whether an entry is an expiry record, or a notice, which may arrive before any record. */
+    public static boolean isNeededFor(Entry entry) {
+        return ExpiryRecord.is(entry) || Presence.noticed(entry) != 0;
     }
 
     /** Returns a snapshot of the expiry index. */
@@ -100,6 +109,9 @@ public final class KeyExpirer {
 
     /** Handles an entry that was just applied to the state. */
     public void onEntry(Entry entry) {
+        if (owners.onEntry(entry) && presence != null) {
+            presence.invalidate();
+        }
         if (ExpiryRecord.is(entry)) {
             onRecord(entry);
         } else if (expiries.at(KeyExpiry.key(entry.key(), local.id())) != null) {
@@ -152,6 +164,9 @@ public final class KeyExpirer {
                 checkAt(next, key);
             }
         }
+        if (presence != null) {
+            presence.update(updates);
+        }
         scheduleTimer(now);
     }
 
@@ -176,30 +191,64 @@ public final class KeyExpirer {
         Entry current = held != null && expiry.applyingTo(held) == expiry ? held : null;
         Entry stored = local.state().get(expiry.recordEntry().key());
         boolean hasRecord = stored != null && !stored.isTombstone();
+        if (expiry.owner() == local.id() && restores(expiry, held, current, now)) {
+            return now + RETRY_MILLIS;
+        }
         if (current == null && !hasRecord) {
             expiries = expiries.without(expiry.key());
             owners.remove(expiry);
             return Long.MAX_VALUE;
         }
-        boolean ownerLive = !expiry.withOwner() || owners.live(expiry.owner());
+        long ownerUntil = expiry.withOwner() ? owners.liveUntilMillis(expiry) : Long.MAX_VALUE;
+        boolean ownerLive = ownerUntil > now;
         boolean passed = expiry.expiryMillis() > 0 && expiry.expiryMillis() <= now;
         setExpired(expiry, passed || !ownerLive, current);
         if (expiry.owner() == local.id() && hasRecord && !passed) {
             long renewal = Version.millis(expiry.recordEntry().version()) + timing.renewalMillis();
             if (current == null || (expiry.expiryMillis() == 0 && renewal <= now)) {
-                updates.add(new RecordUpdate(expiry.recordEntry(), current));
+                updates.add(new ExpiryWrite.RecordUpdate(expiry.recordEntry(), current));
                 return now + RETRY_MILLIS;
             }
             return expiry.expiryMillis() == 0 ? renewal : expiry.expiryMillis();
         }
         if (expiry.expiryMillis() > now) {
-            return expiry.expiryMillis();
+            return ownerLive ? Math.min(ownerUntil, expiry.expiryMillis()) : expiry.expiryMillis();
         }
         if (expiry.expiryMillis() == 0 && ownerLive) {
-            return Long.MAX_VALUE; // checked again when the owner fails or leaves
+            return ownerUntil; // also checked when the owner fails or leaves
         }
         long deletable = expiry.deletableMillis() + timing.driftMillis();
         return deletable > now ? deletable : delete(expiry, current, hasRecord, now);
+    }
+
+    /**
+     * Tracks one of this agent's keys, and returns whether it is being rewritten. That happens if agents that counted
+     * this one as gone have applied a pre-signed tombstone, which is older than the record that has replaced it here.
+     */
+    private boolean restores(KeyExpiry expiry, @Nullable Entry held, @Nullable Entry current, long now) {
+        Entry before = own.get(expiry.key());
+        if (before != null
+                && held != null
+                && held.isTombstone()
+                && held.owner() == local.id()
+                && held.version() <= expiry.recordEntry().version()) {
+            updates.add(new ExpiryWrite.Rewrite(before));
+            return true;
+        }
+        boolean timed = expiry.expiryMillis() > 0;
+        boolean live = current != null && expiry.withOwner() && (!timed || expiry.expiryMillis() > now);
+        if (current != null && live && !timed && !Presence.is(current)) {
+            own.put(expiry.key(), current);
+        } else {
+            own.remove(expiry.key());
+        }
+        if (presence == null && live && expiry.recordEntry().scope() == Scope.SWARM) {
+            presence = new OwnPresence(local, extension, owners);
+        }
+        if (presence != null) {
+            presence.track(expiry.key(), live ? current : null);
+        }
+        return false;
     }
 
     private void setExpired(KeyExpiry expiry, boolean expired, @Nullable Entry current) {
@@ -238,12 +287,12 @@ public final class KeyExpirer {
         }
     }
 
-    /** Returns and clears the pending record updates. */
-    public List<RecordUpdate> drainUpdates() {
+    /** Returns and clears the pending writes. */
+    public List<ExpiryWrite> drainUpdates() {
         if (updates.isEmpty()) {
             return List.of();
         }
-        List<RecordUpdate> drained = List.copyOf(updates);
+        List<ExpiryWrite> drained = List.copyOf(updates);
         updates.clear();
         return drained;
     }

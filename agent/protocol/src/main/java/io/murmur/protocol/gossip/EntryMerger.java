@@ -1,11 +1,11 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
@@ -51,12 +51,9 @@ public final class EntryMerger {
         this.extension = extension;
     }
 
-    /**
-     * Merges the entries of a datagram, before its other messages are handled.
-     *
-     * @param reach the narrowest scope shared with the sender; entries of a narrower scope are ignored
-     */
-    public void mergeReceived(DatagramReader datagram, Scope reach) {
+    /** Merges the entries of a datagram, before its other messages. Ignores those outside the reply's reach. */
+    public void mergeReceived(DatagramReader datagram, Reply reply) {
+        Scope reach = reply.reach();
         List<Message.Push> fresh = List.of();
         long watermark = watermarks.forMerge(datagram, reach);
         for (int i = 0; i < datagram.size(); i++) {
@@ -70,7 +67,7 @@ public final class EntryMerger {
             merge(entries(fresh), watermark);
             for (Message.Push push : fresh) {
                 if (fresh.size() == 1 || isStored(push.entry())) {
-                    applied(push, datagram, reach);
+                    applied(push, datagram, reply);
                 } else {
                     ignored(push, datagram.sender(), IgnoreReason.STALE);
                 }
@@ -98,11 +95,12 @@ public final class EntryMerger {
      *
      * @param last the datagram with the last fragment
      */
-    void mergeReceived(Message.Push assembled, DatagramReader last, Scope reach) {
+    void mergeReceived(Message.Push assembled, DatagramReader last, Reply reply) {
+        Scope reach = reply.reach();
         long watermark = watermarks.forMerge(last, reach);
         if (admit(assembled, List.of(), watermark, last.sender(), reach)) {
             merge(List.of(assembled.entry()), watermark);
-            applied(assembled, last, reach);
+            applied(assembled, last, reply);
         }
     }
 
@@ -148,16 +146,17 @@ public final class EntryMerger {
         return expirer;
     }
 
-    /** Indexes the expiry records of the initial state. */
+    /** Indexes the expiry records and large values of the initial state. */
     void restored() {
         local.state().trie().forEach(this::trackExpiry);
+        local.state().trie().forEach(contents::restored);
     }
 
     private void trackExpiry(Entry entry) {
         KeyExpirer known = expirer;
-        if (known == null && ExpiryRecord.is(entry)) {
+        if (known == null && KeyExpirer.isNeededFor(entry)) {
             KeyExpirer.Timing timing = new KeyExpirer.Timing(settings.driftNanosMax(), settings.tombstoneNanos());
-            known = new KeyExpirer(local, timing, watermarks);
+            known = new KeyExpirer(local, timing, watermarks, extension);
             expirer = known;
         }
         if (known != null) {
@@ -242,7 +241,7 @@ public final class EntryMerger {
         return Spread.of(settings.fanout(), Math.max(1, local.peers()), 0).forwards(hops);
     }
 
-    private void applied(Message.Push push, DatagramReader datagram, Scope reach) {
+    private void applied(Message.Push push, DatagramReader datagram, Reply reply) {
         Entry entry = push.entry();
         int hops = push.hops();
         CreationContext context = push.context();
@@ -253,11 +252,11 @@ public final class EntryMerger {
         long delay = Math.max(0, local.wallNanos() - Version.millis(entry.version()) * NANOS_PER_MILLI);
         local.observe(new Event.EntryApplied(entry, datagram.sender(), hops, delay, context));
         local.rememberContext(entry, context == null ? null : context.next());
-        boolean sameGroup = reach == Scope.GROUP;
+        boolean sameGroup = reply.reach() == Scope.GROUP;
         if (hops == 1 && sameGroup) { // directly from the writer, not from a repair
             deliveryDelay().sample(delay);
         }
-        contents.applied(entry);
+        contents.applied(entry, reply.to());
         extension.onEntryApplied(entry);
         trackExpiry(entry);
         if (!extension.dissemination().applied(entry, hops, datagram) && (!sameGroup || shouldForward(hops))) {

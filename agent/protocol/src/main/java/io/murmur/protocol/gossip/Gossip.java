@@ -38,6 +38,7 @@ public final class Gossip {
     private final AgentContext local;
     private final GossipSettings settings;
     private final Piggyback membership;
+    private final Extension extension;
     private final Dissemination dissemination;
     private final RoundTimer timer;
     private final PeerSelector contacts;
@@ -58,12 +59,13 @@ public final class Gossip {
         this.local = local;
         this.settings = settings;
         this.membership = membership;
+        this.extension = extension;
         this.dissemination = extension.dissemination();
         this.timer = new RoundTimer(local, settings);
         this.contacts = new PeerSelector(local, settings, extension.formsGroups() ? PEERS_IN_GROUP : PEERS);
         this.exchanges = new Exchanges(local);
         this.watermarks = new Watermarks(local, settings, extension);
-        this.contents = new ContentFetcher(local, settings);
+        this.contents = new ContentFetcher(local, settings, extension);
         this.convergence = settings.convergenceSamples() > 0 ? new Convergence(settings.convergenceSamples()) : null;
         this.merger = new EntryMerger(local, settings, rumours, watermarks, contents, convergence, extension);
         this.repair = new Repair(local, settings, rumours, merger, watermarks, dissemination);
@@ -85,7 +87,7 @@ public final class Gossip {
     public ReplicaCounter replicas() {
         ReplicaCounter known = replicas;
         if (known == null) {
-            known = new ReplicaCounter(local);
+            known = new ReplicaCounter(local, extension.links());
             replicas = known;
         }
         return known;
@@ -193,7 +195,6 @@ public final class Gossip {
             timer.roundSkipped();
         }
         repair.tick();
-        contents.retryStalled();
         watermarks.raise();
         scheduleNext(peers > 0);
     }
@@ -296,8 +297,6 @@ public final class Gossip {
             timer.scheduleSoon(updateInterval());
         } else if (hasPeers && (!rumours.isEmpty() || membership.hot())) {
             timer.scheduleHot();
-        } else if (contents.busy()) {
-            timer.scheduleActive();
         } else {
             timer.scheduleIdle();
         }

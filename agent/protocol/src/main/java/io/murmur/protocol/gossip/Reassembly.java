@@ -96,9 +96,14 @@ final class Reassembly {
         if (nowNanos - progressNanos < timeoutNanos) {
             return false;
         }
+        restartTimeout(nowNanos);
+        return true;
+    }
+
+    /** Restarts the timeout, for a request from the first missing part. */
+    void restartTimeout(long nowNanos) {
         progressNanos = nowNanos;
         openWindow();
-        return true;
     }
 
     /** Returns whether all retries are used up. */
@@ -106,7 +111,7 @@ final class Reassembly {
         return attempts > ATTEMPTS_MAX;
     }
 
-    /** Returns the payload without copying it. This object must not be used afterwards. */
+    /** Returns the payload without copying it. The first {@link #received} bytes do not change. */
     Bytes bytes() {
         return Bytes.of(bytes);
     }

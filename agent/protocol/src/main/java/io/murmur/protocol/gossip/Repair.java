@@ -219,8 +219,7 @@ public final class Repair {
             byte[] bytes = assembled.bytes().toArray();
             Entry entry = local.tools().entries().decode(bytes, 0, bytes.length);
             if (entry != null) {
-                merger.mergeReceived(
-                        new Message.Push(Gossip.HOPS_UNKNOWN, entry, assembled.context()), header, reply.reach());
+                merger.mergeReceived(new Message.Push(Gossip.HOPS_UNKNOWN, entry, assembled.context()), header, reply);
             }
         }
     }

@@ -1,7 +1,10 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.TreeLinks;
+import io.murmur.protocol.host.TreeLinks.Peer;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
@@ -16,7 +19,7 @@ import java.util.Set;
 /**
  * Counts the replicas of an entry; a newer entry for the same key also counts. A peer is counted only on evidence: a
  * matching root, or the tail of the entry's encoding, which is requested like any other fragment. For a large value the
- * peer must also return the tail of the value.
+ * peer must also return the tail of the value. Agents of other groups are queried if the group is too small.
  */
 public final class ReplicaCounter {
     /** The maximum number of entries tracked at once. The oldest is evicted. */
@@ -30,8 +33,11 @@ public final class ReplicaCounter {
     private static final int TAIL_BYTES = 32;
 
     private static final int DRAWS_MAX = 64;
+    /** Beyond this number of queried agents of other groups, those that did not confirm are dropped. */
+    private static final int OUTSIDERS_MAX = 512;
 
     private final AgentContext local;
+    private final TreeLinks links;
     private final List<Tally> open = new ArrayList<>();
 
     /**
@@ -39,8 +45,9 @@ public final class ReplicaCounter {
      *
      * @param withEntry the peers that have confirmed the entry
      * @param withValue the peers that have confirmed its large value, if it has one
+     * @param outsiders the agents of other groups that were queried; the roster does not say whether they live
      */
-    private record Tally(Entry entry, Set<Long> withEntry, Set<Long> withValue) {
+    private record Tally(Entry entry, Set<Long> withEntry, Set<Long> withValue, Set<Long> outsiders) {
         boolean hasLargeValue() {
             return entry.kind() == Kind.REFERENCE;
         }
@@ -50,8 +57,9 @@ public final class ReplicaCounter {
         }
     }
 
-    ReplicaCounter(AgentContext local) {
+    ReplicaCounter(AgentContext local, TreeLinks links) {
         this.local = local;
+        this.links = links;
     }
 
     /**
@@ -63,10 +71,27 @@ public final class ReplicaCounter {
         int known = 1;
         for (long peer : tally.withEntry) {
             Member member = local.roster().find(peer);
-            known += member != null && member.status().live() && tally.isConfirmedBy(peer) ? 1 : 0;
+            boolean live = tally.outsiders.contains(peer)
+                    || (member != null && member.status().live());
+            known += live && tally.isConfirmedBy(peer) ? 1 : 0;
         }
         query(tally, Math.min(wanted - known, QUERIES_MAX));
+        if (known < wanted && wanted > local.roster().live() && entry.scope() == Scope.SWARM) {
+            queryOutsiders(tally, wanted - local.roster().live());
+        }
         return known;
+    }
+
+    /** Queries random agents of other groups. Some may have failed, so the choice is wider than what is needed. */
+    private void queryOutsiders(Tally tally, int needed) {
+        tally.outsiders.removeIf(id -> tally.outsiders.size() > OUTSIDERS_MAX && !tally.isConfirmedBy(id));
+        List<Peer> candidates = new ArrayList<>(links.outsiders(2 * needed + QUERIES_MAX));
+        candidates.removeIf(peer -> tally.outsiders.contains(peer.id()) && tally.isConfirmedBy(peer.id()));
+        for (int i = 0; i < QUERIES_MAX && !candidates.isEmpty(); i++) {
+            Peer peer = candidates.remove(local.random().nextInt(candidates.size()));
+            tally.outsiders.add(peer.id());
+            query(tally, peer.id(), peer.address(), Scope.SWARM);
+        }
     }
 
     private Tally track(Entry entry) {
@@ -78,7 +103,7 @@ public final class ReplicaCounter {
         if (open.size() >= OPEN_MAX) {
             open.removeFirst();
         }
-        Tally tally = new Tally(entry, new LinkedHashSet<>(), new LinkedHashSet<>());
+        Tally tally = new Tally(entry, new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
         open.add(tally);
         return tally;
     }
@@ -88,18 +113,18 @@ public final class ReplicaCounter {
         for (int draw = 0; queried.size() < peers && draw < DRAWS_MAX; draw++) {
             Member peer = local.randomPeer();
             if (peer != null && !tally.isConfirmedBy(peer.id()) && queried.add(peer.id())) {
-                query(tally, peer);
+                query(tally, peer.id(), peer.address(), Scope.GROUP);
             }
         }
     }
 
-    private void query(Tally tally, Member peer) {
+    private void query(Tally tally, long peer, Address at, Scope reach) {
         Entry entry = tally.entry;
-        if (!tally.withEntry.contains(peer.id())) {
-            local.send(peer.address(), new Message.Want(entry.key().prefix(), tailOffset(entry)));
+        if (!tally.withEntry.contains(peer)) {
+            local.send(at, new Message.Want(entry.key().prefix(), tailOffset(entry)), reach);
         }
-        if (tally.hasLargeValue() && !tally.withValue.contains(peer.id())) {
-            local.send(peer.address(), new Message.Fetch(entry.reference(), (int) entry.referenceBytes() - 1));
+        if (tally.hasLargeValue() && !tally.withValue.contains(peer)) {
+            local.send(at, new Message.Fetch(entry.reference(), (int) entry.referenceBytes() - 1), reach);
         }
     }
 

@@ -137,11 +137,6 @@ final class RoundTimer {
         schedule(local.random().jittered(settings.hotIntervalNanos()));
     }
 
-    /** Schedules the next round at the base interval, ignoring back-off, so that retries can run. */
-    void scheduleActive() {
-        schedule(local.random().jittered(settings.intervalNanos()));
-    }
-
     /** Schedules the next round when nothing is pending. */
     void scheduleIdle() {
         schedule(local.random().jittered(idleNanos()));

@@ -116,6 +116,11 @@ public interface Extension {
         return false;
     }
 
+    /** Returns this protocol's knowledge of other groups. Must always return the same object. */
+    default TreeLinks links() {
+        return TreeLinks.NONE;
+    }
+
     /** Returns whether a leaving agent may stop. False extends the leave period while other members depend on it. */
     default boolean mayStop() {
         return true;

@@ -14,6 +14,7 @@ public final class Timer {
     public static final int LEAVE = 7;
     public static final int DUPLICATE = 8;
     public static final int EXPIRY = 9;
+    public static final int CONTENT = 10;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

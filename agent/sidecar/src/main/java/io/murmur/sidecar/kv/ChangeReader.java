@@ -32,12 +32,10 @@ final class ChangeReader {
     /** The maximum request size. A batch is applied in a single turn of the agent's event loop. */
     static final int BYTES_MAX = 1 << 20;
 
-    private final Node node;
     private final RequestKeys keys;
     private final Limits limits;
 
     ChangeReader(Node node, RequestKeys keys) {
-        this.node = node;
         this.keys = keys;
         this.limits = node.config().settings().limits();
     }
@@ -141,7 +139,7 @@ final class ChangeReader {
                 && !options.contains(lifetime)) {
             throw Parameter.LIFETIME.invalid();
         }
-        return Lifetimes.of(change.ttl(), lifetime, scope, node);
+        return Lifetimes.of(change.ttl(), lifetime, scope);
     }
 
     /** A deletion requires the entry to exist, as it does for a single key. */

@@ -6,7 +6,6 @@ import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
-import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -106,9 +105,12 @@ public final class Entries {
             return entry.value();
         }
         CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
-        Bytes bytes = await(fetching);
+        // The fetch continues after the timeout, so a retry may succeed.
+        Bytes bytes =
+                await(fetching.copy().completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS), 2 * TIMEOUT_SECONDS);
         if (bytes == null) {
-            throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, "no agent that has it responded; retry later"));
+            String why = fetching.isDone() ? "no agent that has it responded" : "it is still being fetched";
+            throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, why + "; retry later"));
         }
         return bytes.toArray();
     }
@@ -230,16 +232,8 @@ public final class Entries {
                 + 2 * (proof.entry() == null ? 0 : proof.entry().length());
     }
 
-    ConvergenceDocument convergence(byte[] key, Scope scope) throws ApiException {
-        if (scope == Scope.AGENT) {
-            throw new ApiException(Problem.badRequest("keys of scope agent are not replicated"));
-        }
-        CompletableFuture<Convergence.@Nullable Estimate> pending = node.convergence(keyHash(key, scope));
-        Convergence.Estimate estimate = await(pending);
-        if (estimate == null) {
-            throw new ApiException(Problem.notFound("there is no convergence estimate for this key"));
-        }
-        return ConvergenceDocument.of(estimate);
+    ConvergenceDocument convergence(byte[] key, Scope scope, boolean groupOnly) throws ApiException {
+        return new Convergences(node).of(keyHash(key, scope), scope, groupOnly);
     }
 
     private Hash keyHash(byte[] key, Scope scope) throws ApiException {

@@ -8,12 +8,12 @@ import static io.murmur.sidecar.http.Encodings.lower;
 import static io.murmur.sidecar.http.Encodings.utf8OrNull;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
-import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -183,10 +183,11 @@ public final class EntryDocuments {
      * @param share the estimated share of live agents that have the entry, 0 to 1
      * @param samples the number of agents sampled
      * @param ageMillis milliseconds since the entry was written
+     * @param coverage whom the share is of: the swarm, or only this agent's group
      */
-    public record ConvergenceDocument(double share, int samples, long ageMillis) {
-        static ConvergenceDocument of(Convergence.Estimate estimate) {
-            return new ConvergenceDocument(estimate.share(), estimate.samples(), estimate.ageNanos() / 1_000_000);
-        }
-    }
+    public record ConvergenceDocument(
+            double share,
+            int samples,
+            long ageMillis,
+            @Nullable CoverageDocument coverage) {}
 }

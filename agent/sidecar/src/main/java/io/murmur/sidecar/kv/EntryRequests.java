@@ -8,11 +8,10 @@ import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.node.Node;
 import java.time.Duration;
 
 /** Handles reads, writes and deletes of a single key, including conditional ones. */
-record EntryRequests(Node node, Entries entries, RequestKeys keys) {
+record EntryRequests(Entries entries, RequestKeys keys) {
 
     ApiResponse read(ApiRequest request) throws ApiException {
         Entry entry = entries.get(keys.forRead(request), request.scope());
@@ -30,7 +29,7 @@ record EntryRequests(Node node, Entries entries, RequestKeys keys) {
                 keys.forWrite(request),
                 request.body(),
                 request.scope(),
-                Lifetimes.of(request, node),
+                Lifetimes.of(request),
                 Preconditions.of(request),
                 request.creation());
         ApiResponse response =

@@ -22,6 +22,7 @@ import static io.murmur.sidecar.http.ProblemKind.RESERVED;
 
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
@@ -47,7 +48,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
     }
 
     private List<Route> entryRoutes() {
-        EntryRequests keyed = new EntryRequests(node, entries, keys);
+        EntryRequests keyed = new EntryRequests(entries, keys);
         return List.of(
                 Route.get("/v1/entries", this::list)
                         .summary(
@@ -86,7 +87,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
                         .problems(KEY_SIZE, NOT_FOUND),
                 Route.get("/v1/convergence/{key}", this::convergence)
                         .summary("Estimates how far an entry has spread.")
-                        .parameters(SCOPE, WRITERS)
+                        .parameters(SCOPE, WRITERS, GatherParameters.GROUP)
                         .responds(ConvergenceDocument.class)
                         .problems(KEY_SIZE, NOT_FOUND, NOT_RUNNING));
     }
@@ -115,6 +116,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
     }
 
     private ApiResponse convergence(ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, entries.convergence(keys.forRead(request), request.scope()));
+        boolean groupOnly = request.choice(GatherParameters.GROUP).equals("true");
+        return ApiResponse.json(200, entries.convergence(keys.forRead(request), request.scope(), groupOnly));
     }
 }

@@ -58,7 +58,8 @@ final class Identities {
 
     private @Nullable Writer request(long id) {
         Member member = node.view().roster().find(id);
-        if (member == null || !member.status().live()) {
+        if (node.view().tree() == null
+                && (member == null || !member.status().live())) { // in a tree it may be elsewhere
             return null;
         }
         return node.writer(id)

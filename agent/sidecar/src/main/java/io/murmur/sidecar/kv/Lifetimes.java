@@ -6,7 +6,6 @@ import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.node.Node;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the expiry settings of a write. */
@@ -15,8 +14,8 @@ final class Lifetimes {
 
     private Lifetimes() {}
 
-    static Lifetime of(ApiRequest request, Node node) throws ApiException {
-        return of(request.sent(Parameter.TTL), request.choice(Parameter.LIFETIME), request.scope(), node);
+    static Lifetime of(ApiRequest request) throws ApiException {
+        return of(request.sent(Parameter.TTL), request.choice(Parameter.LIFETIME), request.scope());
     }
 
     /**
@@ -25,15 +24,11 @@ final class Lifetimes {
      * @param ttl the time to live; null for none
      * @param lifetime {@code owner} if the entry expires when its writer dies or leaves
      */
-    static Lifetime of(@Nullable String ttl, String lifetime, Scope scope, Node node) throws ApiException {
+    static Lifetime of(@Nullable String ttl, String lifetime, Scope scope) throws ApiException {
         Lifetime parsed =
                 new Lifetime(ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), lifetime.equals(OWNER));
         if (parsed.expires() && scope == Scope.AGENT) {
             throw new ApiException(Problem.badRequest("keys of scope agent cannot expire"));
-        }
-        if (parsed.withOwner() && scope == Scope.SWARM && node.view().tree() != null) {
-            throw new ApiException(Problem.badRequest(
-                    "agents know only the members of their group, so lifetime=owner needs scope=group here"));
         }
         return parsed;
     }

@@ -48,7 +48,7 @@ export function fill(container, shown) {
   async function open(entry) {
     details.replaceChildren(make('p', {}, 'Requesting a proof'));
     try {
-      const [proof, {share}] = await Promise.all([
+      const [proof, {share, coverage}] = await Promise.all([
         fetchJson(path('proofs', entry, {under: 'swarm'})),
         fetchJson(path('convergence', entry, {scope: entry.scope})),
       ]);
@@ -65,7 +65,7 @@ export function fill(container, shown) {
           ['written', now ? new Date(now.writtenMillis).toLocaleString() + ' by ' + swarm.nameOf(now.owner) : ''],
           ['version', now?.version ?? ''],
           ['expires', now?.endsMillis ? new Date(now.endsMillis).toLocaleString() : now?.lifetime === 'owner' ? 'with the agent that wrote it' : 'never'],
-          ['stored by', 'about ' + number(100 * share) + ' % of the members'],
+          ['stored by', 'about ' + number(100 * share) + ' % of the members' + (coverage?.scope === 'group' ? ' of this group' : '')],
           ['proved', proof.verdict + ' under the swarm root, in ' + number(proof.proofBytes) + ' bytes'],
           ['swarm root', proof.root],
         ].flatMap(([name, text]) => [make('dt', {}, name), make('dd', {}, text)])),

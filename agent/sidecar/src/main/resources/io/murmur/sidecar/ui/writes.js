@@ -38,11 +38,13 @@ export function fill(container, shown) {
     following = true;
     try {
       for (let i = 0; i < POLLS_MAX && !document.hidden; i++) {
-        const {share, samples, ageMillis} = await fetchJson(path('convergence', entry, {scope: entry.scope}));
+        // Only the group: asking every agent of a tree is too expensive to poll.
+        const {share, samples, ageMillis, coverage} = await fetchJson(path('convergence', entry, {scope: entry.scope, group: true}));
+        const whom = coverage?.scope === 'group' ? 'members of this group' : 'members';
         meter.value = share;
         what.textContent = shorten(label(entry), 40) + (share === 1
-          ? ' appears to be on all members'
-          : ' is on about ' + number(100 * share) + ' % of the members, ' + span(ageMillis) + ' after the write (' + plural(samples, 'member') + ' sampled)');
+          ? ' appears to be on all ' + whom
+          : ' is on about ' + number(100 * share) + ' % of the ' + whom + ', ' + span(ageMillis) + ' after the write (' + plural(samples, 'member') + ' sampled)');
         if (share === 1) {
           break;
         }

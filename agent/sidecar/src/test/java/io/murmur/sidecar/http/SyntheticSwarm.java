@@ -14,6 +14,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.KeyPrefixes;
@@ -97,8 +98,8 @@ final class SyntheticSwarm implements AutoCloseable {
                         .parameters(Parameter.LIMIT, Parameter.PREFIX),
                 Route.get(
                                 "/v1/convergence/{key}",
-                                _ -> ApiResponse.json(200, new ConvergenceDocument(random.nextDouble(), 9, 120)))
-                        .parameters(Parameter.SCOPE),
+                                _ -> ApiResponse.json(200, new ConvergenceDocument(random.nextDouble(), 9, 120, null)))
+                        .parameters(Parameter.SCOPE, GatherParameters.GROUP),
                 Route.get(
                                 "/v1/watch",
                                 _ -> ApiResponse.stream(channel -> {

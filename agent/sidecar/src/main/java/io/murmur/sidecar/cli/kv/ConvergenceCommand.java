@@ -2,17 +2,19 @@ package io.murmur.sidecar.cli.kv;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "convergence",
         description = {
             "Estimate how far a write has spread.",
-            "The estimate comes from the gossip that this agent has already received."
+            "In a tree of up to 1,024 agents, all are asked. Otherwise the estimate comes from the gossip that this agent has already received, and covers its group."
         })
 public final class ConvergenceCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY", description = "The key that was written.")
@@ -24,19 +26,34 @@ public final class ConvergenceCommand extends ApiCommand {
     @Mixin
     private OwnerOptions writers = new OwnerOptions();
 
+    @Option(names = "--group", description = "Estimate for this agent's group only, without asking other agents.")
+    private boolean group;
+
     @Override
     public Integer call() {
-        String response =
-                client().get("/v1/convergence/" + Client.escaped(key) + "?" + scope.parameter() + writers.parameter());
-        show(
-                response,
-                ConvergenceDocument.class,
-                (found, out) -> out.println(String.format(
-                        Locale.ROOT,
-                        "%.0f %% of the swarm, from %d peers; written %.1f s ago",
-                        100 * found.share(),
-                        found.samples(),
-                        found.ageMillis() / 1e3)));
+        String parameters = scope.parameter() + writers.parameter() + (group ? "&group=true" : "");
+        String response = client().get("/v1/convergence/" + Client.escaped(key) + "?" + parameters);
+        ConvergenceDocument document =
+                show(response, ConvergenceDocument.class, (found, out) -> out.println(format(found)));
+        warnIfPartial(document.coverage());
         return 0;
+    }
+
+    private static String format(ConvergenceDocument found) {
+        CoverageDocument coverage = found.coverage();
+        String whom = "the swarm";
+        if (coverage != null && coverage.coversGroupOnly()) {
+            whom = "this agent's group of " + coverage.agents();
+        } else if (coverage != null && coverage.partial()) {
+            whom = "part of the swarm";
+        }
+        return String.format(
+                Locale.ROOT,
+                "%.0f %% of %s, from %d %s; written %.1f s ago",
+                100 * found.share(),
+                whom,
+                found.samples(),
+                coverage != null && coverage.groups() > 1 ? "agents in " + coverage.groups() + " groups" : "peers",
+                found.ageMillis() / 1e3);
     }
 }

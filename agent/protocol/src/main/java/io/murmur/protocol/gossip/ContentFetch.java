@@ -1,0 +1,93 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Scope;
+import org.jspecify.annotations.Nullable;
+
+/** The transfer of one large value to this agent. */
+final class ContentFetch {
+    /** Why an agent fetches a value. Each purpose includes those before it. */
+    enum Purpose {
+        /** An agent that received the entry through this one has requested it. Only the upstream agent is asked. */
+        RELAY,
+        /** A member below this one in the group's distribution tree has requested it. */
+        SHARE,
+        /** It is small enough to be fetched as soon as its entry arrives. */
+        EAGER,
+        /** The application is waiting for it. */
+        READ
+    }
+
+    /**
+     * An agent to request the value from.
+     *
+     * @param reach tells an agent that lacks the value where to get it: {@link Scope#GROUP} from its parent in the
+     *     group's distribution tree, {@link Scope#SWARM} from its upstream agent
+     */
+    record Source(Address address, Scope reach) {}
+
+    final Hash content;
+    final long owner;
+    /** Whether the fetch follows {@link ContentRoutes}, as for a swarm-scoped value in a tree. */
+    final boolean routed;
+
+    Purpose purpose;
+    Reassembly assembly;
+    /** Null while the owner is being located. */
+    @Nullable
+    Source source;
+
+    /** The position in the route, which only advances. */
+    int step;
+
+    int failovers;
+    /** The number of consecutive requests that the source has not responded to. */
+    int timeouts;
+    /** Whether the source is the agent that passed the entry on. */
+    boolean upstream;
+    /** Whether the source is the located owner, which is the last resort. */
+    boolean lastResort;
+    /** Whether a request is to be sent at the end of this input. */
+    boolean due;
+    /** Whether a request is to be sent at the next tick. */
+    boolean polling;
+    /** When the source was chosen, or last sent a new part. For a complete fetch, when it was last requested. */
+    long activeNanos;
+    /** When a new part last arrived. */
+    long progressNanos = Long.MIN_VALUE / 2;
+
+    private int furthest;
+
+    ContentFetch(Hash content, long owner, boolean routed, Purpose purpose, Reassembly assembly) {
+        this.content = content;
+        this.owner = owner;
+        this.routed = routed;
+        this.purpose = purpose;
+        this.assembly = assembly;
+    }
+
+    void use(@Nullable Source next, long nowNanos) {
+        source = next;
+        timeouts = 0;
+        activeNanos = nowNanos;
+        polling = false;
+        due = next != null;
+        assembly.restartTimeout(nowNanos);
+    }
+
+    /** Resets the failover count if the fetch got further than ever before. Data received again does not count. */
+    void recordProgress(long nowNanos) {
+        if (assembly.received() > furthest) {
+            furthest = assembly.received();
+            failovers = 0;
+            activeNanos = nowNanos;
+            progressNanos = nowNanos;
+        }
+    }
+
+    /** Returns whether this agent needs the value itself. */
+    boolean isOwn() {
+        return purpose.compareTo(Purpose.EAGER) >= 0;
+    }
+}
