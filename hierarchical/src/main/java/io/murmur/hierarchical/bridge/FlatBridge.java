@@ -92,13 +92,6 @@ public final class FlatBridge {
         return flat != null || state.isOpen();
     }
 
-    /** Stops waiting for flat agents that are dead. */
-    public void forget() {
-        if (state.isOpen() && !state.marker().isPresent()) {
-            state.end();
-        }
-    }
-
     /**
      * Returns whether this agent follows the watermark of a group. It follows the flat swarm's until it has a group,
      * so that a tree is not founded with entries that were deleted while the agent was down.
@@ -208,6 +201,7 @@ public final class FlatBridge {
             tickOutsideSwitch();
             return;
         }
+        flat.dismissDeparted();
         Roster roster = flat.roster();
         contacts.removeIf(sighting -> !isLive(roster, sighting.agent.id()));
         Address witness = witness(roster);

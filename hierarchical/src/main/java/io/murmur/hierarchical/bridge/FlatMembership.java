@@ -13,6 +13,7 @@ import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.DatagramReader;
@@ -142,6 +143,20 @@ final class FlatMembership implements Host {
             default -> {} // the agent's own membership settles duplicate identities
         }
         scheduleRound();
+    }
+
+    /** Dismisses the dead members that this agent's group lists as left, so that forgetting a member covers both. */
+    void dismissDeparted() {
+        if (flat.roster().dead() > 0) {
+            flat.now(local.nowNanos());
+            local.roster().forEach(member -> {
+                Member listed = member.status() == Status.LEFT ? flat.roster().find(member.id()) : null;
+                if (listed != null && listed.status() == Status.DEAD) {
+                    membership.dismiss(member.id());
+                }
+            });
+            scheduleRound();
+        }
     }
 
     /** Announces that this agent is leaving. */

@@ -73,6 +73,13 @@ public final class Marker {
         return entry != null && entry.isTombstone() ? entry : null;
     }
 
+    /** Returns whether an agent's state has a valid marker of a kind. */
+    public static boolean isStored(AgentContext local, LegacyEvidence.Kind kind, long reportNanos) {
+        Marker marker = new Marker(local, kind, reportNanos);
+        marker.latest = stored(local, kind);
+        return marker.isValid();
+    }
+
     /** Records the latest marker. It is kept here because a short retention may collect it before it expires. */
     public void update(Entry marker) {
         latest = marker;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.hierarchical.testing.MixedSwarm;
 import io.murmur.hierarchical.testing.MixedSwarm.Kind;
+import io.murmur.hierarchical.testing.Scene;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
@@ -119,10 +120,7 @@ class SwitchScenarioTest {
 
         mixed.swarm.crash(3);
         mixed.swarm.crash(12);
-        mixed.awaitAll(
-                "the keys of the dead expire",
-                15,
-                at -> at < 10 || (!mixed.has(at, "of-3") && !mixed.has(at, "of-12")));
+        mixed.awaitAll("the keys of the dead expire", 15, at -> !mixed.has(at, "of-3") && !mixed.has(at, "of-12"));
         mixed.resume(3, TREE, 0);
         mixed.awaitAll("an agent of the tree returns", 20, at -> mixed.has(at, "of-3"));
     }
@@ -160,6 +158,23 @@ class SwitchScenarioTest {
                         && mixed.has(at, "written in the flat part")
                         && !mixed.has(at, "deleted in the tree")
                         && !mixed.has(at, "deleted in the flat part"));
+    }
+
+    @Test
+    void aDeadAgentBlocksCollectionAfterTheSwitchUntilItIsForgotten() {
+        MixedSwarm mixed = flat(5, FLAT, 11);
+        IntStream.range(0, 4).forEach(agent -> mixed.restart(agent, TREE, 4));
+        mixed.holds("settling", 5, _ -> true);
+        mixed.swarm.crash(3);
+        mixed.restart(4, TREE, 0);
+        mixed.swarm.delete(0, "deleted");
+        mixed.holds(
+                "no tombstone is collected",
+                3 * RETENTION_SECONDS,
+                at -> mixed.swarm.agent(at).state().watermark() == 0);
+
+        mixed.swarm.act(1, agent -> agent.dismiss(mixed.swarm.nowNanos(), Scene.id(3)));
+        mixed.awaitAll("it is collected", 3 * RETENTION_SECONDS, at -> mixed.entry(at, "deleted") == null);
     }
 
     @Test

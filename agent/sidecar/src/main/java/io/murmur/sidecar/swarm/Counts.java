@@ -2,6 +2,7 @@ package io.murmur.sidecar.swarm;
 
 import io.murmur.hierarchical.gather.query.HolderQuery;
 import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -53,6 +54,7 @@ public record Counts(Node node, Entries entries) {
 
     private CountDocument tree(Census census, @Nullable String version, @Nullable Covered<Integer> holders) {
         Summary summary = census.summary();
+        boolean omitsFlat = node.view().legacy().stream().anyMatch(legacy -> legacy.kind() == LegacyEvidence.Kind.FLAT);
         return new CountDocument(
                 summary.live(),
                 summary.groups(),
@@ -60,7 +62,7 @@ public record Counts(Node node, Entries entries) {
                 share(summary),
                 load(summary),
                 ageMillis(summary, node),
-                census.partial(),
+                census.partial() || omitsFlat,
                 census.height(),
                 census.reach(),
                 summary.missing(),
