@@ -11,6 +11,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Topology;
 import java.util.BitSet;
@@ -33,7 +34,8 @@ final class SmallTree implements AutoCloseable {
     private int started;
     private Runnable afterRound = () -> {};
 
-    SmallTree(long seed, int capacity, int groupMax, int groupMin, TimingKind timing, EventSink events) {
+    SmallTree(long seed, int capacity, int groupMax, int groupMin, EventSink events) {
+        TimingKind timing = TimingKind.LOCKSTEP;
         Scenario scenario = Scenario.update(capacity, 0, timing, 0).withTopology(Topology.HIERARCHICAL);
         HierarchySettings lan = Objects.requireNonNull(scenario.hierarchy());
         HierarchySettings small = lan.with(lan.formation().withGroups(groupMax, groupMin));
@@ -42,9 +44,31 @@ final class SmallTree implements AutoCloseable {
         swarm = new Swarm(plan, (first, count) -> events);
     }
 
+    private SmallTree(Plan plan) {
+        swarm = new Swarm(plan, (first, count) -> EventSink.none());
+        started = plan.agents();
+    }
+
+    /** Returns a tree at rest with the default settings and network latencies, in groups of 100. */
+    static SmallTree formed(long seed, int groups) {
+        int agents = 100 * groups;
+        Scenario scenario = Scenario.update(agents, 0, TimingKind.NETWORK, 0).withBootstrap(Bootstrap.ELECTED);
+        return new SmallTree(new Plan(
+                agents,
+                agents,
+                scenario.settings(),
+                scenario.hierarchy(),
+                TimingKind.NETWORK,
+                seed,
+                1,
+                agents,
+                scenario.network().conditions(seed),
+                Plan.Start.ELECTED));
+    }
+
     /** Returns a settled tree of exactly this many groups of at most four agents. */
-    static SmallTree ofGroups(long seed, int groups, TimingKind timing) {
-        SmallTree tree = new SmallTree(seed, 5 * groups, 4, 2, timing, EventSink.none());
+    static SmallTree ofGroups(long seed, int groups) {
+        SmallTree tree = new SmallTree(seed, 5 * groups, 4, 2, EventSink.none());
         while (tree.started == 0 || tree.groups().size() < groups) {
             tree.grow(1);
             tree.run(3);

@@ -20,7 +20,6 @@ class TopCampaignTest {
                 .mapToObj(TopCampaignTest::failure)
                 .flatMap(Optional::stream)
                 .toList();
-        failures.forEach(System.out::println);
         assertEquals(
                 List.of(),
                 failures.stream().flatMap(failure -> failure.lines().limit(1)).toList());
@@ -31,6 +30,7 @@ class TopCampaignTest {
             new TreeChurn(seed, EventSink.none()).run();
             return Optional.empty();
         } catch (AssertionError failed) {
+            System.out.println(failed.getMessage());
             return Optional.of(String.valueOf(failed.getMessage()));
         } catch (RuntimeException crashed) {
             throw new IllegalStateException("seed " + seed, crashed);

@@ -46,7 +46,7 @@ final class TreeChurn {
         random = new Random(SplitMix64.next(seed));
         int groupMax = random.nextInt(4, 9);
         int groupMin = random.nextInt(2, groupMax / 2 + 1);
-        tree = new SmallTree(seed, CAPACITY, groupMax, groupMin, TimingKind.LOCKSTEP, events);
+        tree = new SmallTree(seed, CAPACITY, groupMax, groupMin, events);
         steps.add("groups of " + groupMin + " to " + groupMax);
     }
 
@@ -167,7 +167,7 @@ final class TreeChurn {
     }
 
     private void resolveLosses() {
-        if (!everCrashed && steps.stream().noneMatch(step -> step.contains("leave"))) {
+        if (!everCrashed) {
             await("no group is lost", () -> tree.allKnowAsLost(Set.of()));
         }
         int operator = pick(tree.running(), 1).getFirst();
