@@ -32,13 +32,14 @@ public record SwarmLeader(int level, long group, long leader, SwarmTerm term, lo
         int level = groups.tree().top();
         Descriptor top = groups.tree().unit(level);
         SwarmTerm known = groups.swarmTerm();
-        LocalGroup own = new KnownTerm(local, groups).top();
+        KnownTerm terms = new KnownTerm(local, groups);
+        LocalGroup own = terms.top();
         if (top == null || own == null) {
             Contact first = top == null || reach < level ? null : top.node(0);
             long leader = first == null ? HardState.NO_MEMBER : first.id();
             return new SwarmLeader(level, top == null ? 0 : top.group(), leader, known, Long.MIN_VALUE);
         }
-        boolean current = own.isLed() && own.swarmTerm().covers(known) && (own.acts() || own.group() == known.group());
+        boolean current = terms.isCurrent(own);
         return new SwarmLeader(
                 level,
                 top.group(),

@@ -94,8 +94,9 @@ final class ElectionContext {
         return new HardState(term, vote, configuration, abstains);
     }
 
+    /** Returns the priority that others see. A member that should not lead is the last choice as a successor. */
     int priority() {
-        return standby ? 0 : priority;
+        return standby || leaving ? 0 : priority;
     }
 
     long term() {

@@ -5,7 +5,9 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Slice;
 import io.murmur.hierarchical.wire.Stamp;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Leads a term, and may act only while a quorum's leases are valid (Gray and Cheriton 1989). Each lease counts from the
@@ -278,12 +280,36 @@ final class Leader implements Role {
                 followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
         if (committed && acts(context.nowNanos) && context.wanted.size() > 0) {
             Configuration next =
-                    configuration.towards(context.wanted, context.id, followers.countResponsive(recentNanos()));
+                    nextConfiguration();
             boolean stuck = !next.equals(configuration) && !configure(next);
             persistDeadlineNanos = stuck
                     ? Math.min(persistDeadlineNanos, context.nowNanos + context.settings.leaseNanos())
                     : Long.MAX_VALUE;
         }
+    }
+
+    /**
+     * Returns the next step. It keeps responsive members that are not wanted while the others could not form a quorum,
+     * because the step could then never be committed.
+     */
+    private Configuration nextConfiguration() {
+        Configuration current = context.configuration();
+        int responsive = followers.countResponsive(recentNanos());
+        Configuration next = current.towards(context.wanted, context.id, responsive);
+        if (next.equals(current)) {
+            return next;
+        }
+        long[] removed = followers.all().stream()
+                .filter(follower -> follower.respondedSince(recentNanos()) && !next.contains(follower.id))
+                .mapToLong(follower -> follower.id)
+                .toArray();
+        if (removed.length == 0 || responsive - removed.length >= next.quorum()) {
+            return next;
+        }
+        long[] retained = LongStream.concat(Arrays.stream(removed), Arrays.stream(context.wanted.toArray()))
+                .limit(Ids.MAX)
+                .toArray();
+        return current.towards(Ids.of(retained), context.id, responsive);
     }
 
     private boolean configure(Configuration next) {

@@ -20,11 +20,15 @@ public record KnownTerm(AgentContext local, LocalGroups groups) {
     /** Adopts the term of the top group's election, if this agent leads it or knows that it is the top. */
     public void observeElection() {
         LocalGroup top = top();
-        if (top != null
-                && top.isLed()
-                && (top.acts() || top.group() == groups.swarmTerm().group())) {
-            observe(top.swarmTerm());
+        if (top != null && isCurrent(top)) {
+            groups.confirmSwarmTerm(top.swarmTerm());
         }
+    }
+
+    /** Returns whether the election of this agent's top group has the swarm's current leader and term. */
+    public boolean isCurrent(LocalGroup top) {
+        boolean isTop = top.group() == groups.swarmTerm().group() || (top.acts() && !groups.mayBeDetached());
+        return isTop && top.isLed() && isCovered(top);
     }
 
     /** Adopts a term that another agent has known. */
@@ -39,12 +43,13 @@ public record KnownTerm(AgentContext local, LocalGroups groups) {
     }
 
     /** Returns whether a group's term may follow the known one. */
-    public boolean isCovered(LocalGroup top) {
+    private boolean isCovered(LocalGroup top) {
         return top.swarmTerm().covers(groups.swarmTerm());
     }
 
-    /** Moves the election of a top group, which this agent leads or has just founded, above the known term. */
+    /** Moves the election of a top group, which this agent leads or has just founded, above the known term if necessary. */
     public void raise(LocalGroup top) {
+        groups.confirmSwarmTerm(groups.swarmTerm());
         if (isCovered(top)) {
             return;
         }

@@ -10,6 +10,7 @@ import io.murmur.hierarchical.election.ElectionSettings;
 import io.murmur.hierarchical.election.ElectionState;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionWriter;
@@ -141,13 +142,14 @@ public final class LocalGroup implements ElectionHost {
     }
 
     /**
-     * Returns whether this agent became leader less than {@code nanos} ago, so that some members may not have reported
-     * yet.
+     * Returns whether this agent became leader so recently that some members may not have reported yet. In a small
+     * unit they all know each other, and a voter that has left must not stay for long.
      */
-    boolean wasElectedWithin(long nanos) {
-        return leads() && local.nowNanos() - wonNanos < nanos;
+    boolean isNewLeader(FormationSettings formation) {
+        boolean small = election.configuration().members().size() <= Descriptor.NODES_MAX;
+        return leads()
+                && local.nowNanos() - wonNanos < (small ? 2 * formation.reportNanos() : formation.vanishedNanos());
     }
-
     /** Starts leaving the unit. A leader does so only once it has a successor. */
     public void retire() {
         if (!retired && election.mayLeave(local.nowNanos())) {

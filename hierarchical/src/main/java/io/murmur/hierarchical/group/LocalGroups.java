@@ -41,8 +41,8 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     private @Nullable Absences absences;
     private @Nullable Seats seats;
     private SwarmTerm swarmTerm;
-    /** Whether the swarm's term comes from the store, and no leader has confirmed it since. */
-    private boolean termRestored;
+    /** Whether the agent has joined or resumed a group, and has not heard of the swarm's leader since. */
+    private boolean unconfirmed;
 
     private KnownTree tree;
     private final boolean preformed;
@@ -70,7 +70,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         this.tree = tree;
         this.preformed = tree.unit(0) != null;
         this.swarmTerm = preformed ? interner.intern(SwarmTerm.of(tree.chain().getLast())) : store.swarmTerm();
-        this.termRestored = !preformed && swarmTerm.value() > 0;
         this.addresses = new AddressBook(local, this);
     }
 
@@ -182,12 +181,12 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     void confirmSwarmTerm(SwarmTerm term) {
         swarmTerm(term);
-        termRestored = false;
+        unconfirmed = false;
     }
 
-    /** Returns whether the agent has restarted, and has yet to find the units that were above its group. */
+    /** Returns whether there may be units above the agent's group that it has yet to learn of. */
     public boolean mayBeDetached() {
-        return termRestored && tree.top() == 0 && swarmTerm.group() != local.group();
+        return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
     }
 
     private FormerGroups former() {
@@ -273,6 +272,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     /** Enters a level-0 group with the current roster, knowing only the group's id. */
     public void join(long group, Configuration configuration) {
         tree(KnownTree.NONE.with(new Descriptor(group, 0, 0, 0, List.of())));
+        unconfirmed = configuration.members().size() == 0;
         enter(group, local.roster(), 0, configuration);
         local.observe(new TreeEvent.Regrouped(0, 0, group));
     }
@@ -406,7 +406,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         Ids members = members(membership.level());
         if (membership.level() > 0) {
             Ids holders = seats == null ? Ids.NONE : seats.holders(membership.group());
-            members = GroupMembers.withSeats(members, membership, tree, holders, isNew(membership));
+            members = GroupMembers.withSeats(members, membership, tree, holders, membership.isNewLeader(settings.formation()));
         }
         if (members.size() > 0) {
             membership.election().members(local.nowNanos(), members);
@@ -418,12 +418,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         LocalGroup membership = at(level);
         return level == 0
                 ? liveMembers()
-                : interner.intern(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew(membership)));
-    }
-
-    private boolean isNew(@Nullable LocalGroup membership) {
-        return membership != null
-                && membership.wasElectedWithin(settings.formation().vanishedNanos());
+                : interner.intern(GroupMembers.ofUnit(level, local.id(), tree, membership, membership != null && membership.isNewLeader(settings.formation())));
     }
 
     @SuppressWarnings("ReferenceEquality") // rosters are immutable

@@ -35,7 +35,7 @@ final class TopDuties {
             aloneSinceNanos = Long.MAX_VALUE;
         } else if (isSingleForLong(top)) {
             drop(top);
-        } else if (!known.isCovered(top) && !maySeekItsUnit()) {
+        } else if (!known.isCurrent(top) && !maySeekItsUnit()) {
             known.raise(top);
         }
     }
@@ -61,7 +61,7 @@ final class TopDuties {
     }
 
     /**
-     * Returns whether the group may be part of a tree that this agent has yet to find, because it has restarted. It
+     * Returns whether the group may be part of a tree that this agent has yet to find. It
      * would then be a second leader of the swarm.
      */
     private boolean maySeekItsUnit() {

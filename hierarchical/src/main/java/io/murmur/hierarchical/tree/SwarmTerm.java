@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree;
 
+import io.murmur.protocol.random.SplitMix64;
+
 /**
  * A term of the swarm's leader: a generation and a term, neither of which decreases. Both are digits of the top
  * group's election term, so the election persists and replicates them, also among agents that know no generations.
@@ -13,6 +15,8 @@ public record SwarmTerm(long group, long value) {
 
     /** The term of an agent that has never known a leader of the swarm. */
     public static final SwarmTerm NONE = new SwarmTerm(0, 0);
+
+    private static final long SPREAD = 1_000;
 
     public SwarmTerm {
         if (value < 0) {
@@ -53,9 +57,16 @@ public record SwarmTerm(long group, long value) {
                 later.generation() * GENERATION + Math.max(term(), other.term()));
     }
 
-    /** Returns the next term of the same group that covers {@code floor}. */
+    /**
+     * Returns the next term of the same group that covers {@code floor}. The last digits of a new generation derive
+     * from the group, so that the sides of a partition are unlikely to begin the same one.
+     */
     public SwarmTerm raisedAbove(SwarmTerm floor) {
-        long generation = Math.max(generation(), floor.generation() + (floor.group == group ? 0 : 1));
+        boolean continues = floor.group == group || generation() > floor.generation();
+        long next = floor.generation() + 1;
+        long generation = continues
+                ? Math.max(generation(), floor.generation())
+                : next + Math.floorMod(SplitMix64.next(group) - next, SPREAD);
         return new SwarmTerm(group, generation * GENERATION + Math.max(term(), floor.term()) + 1);
     }
 }

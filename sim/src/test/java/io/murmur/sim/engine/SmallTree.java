@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.scenario.Bootstrap;
@@ -63,7 +64,7 @@ final class SmallTree implements AutoCloseable {
                 1,
                 agents,
                 scenario.network().conditions(seed),
-                Plan.Start.ELECTED));
+                Plan.Start.ELECTED, FactPlan.NONE));
     }
 
     /** Returns a settled tree of exactly this many groups of at most four agents. */
@@ -97,9 +98,11 @@ final class SmallTree implements AutoCloseable {
         swarm.start(index, seeds(index), true);
     }
 
-    /** Returns the oldest and the newest running agents, as a name that resolves to a few of them would. */
+    /** Returns the oldest and the newest ready agents, as a name that resolves to a few of them would. */
     private List<Integer> seeds(int index) {
-        List<Integer> running = running();
+        List<Integer> running = running().stream()
+                .filter(seed -> agent(seed).lifecycle() == Lifecycle.READY)
+                .toList();
         return running.isEmpty()
                 ? List.of()
                 : Stream.of(running.getFirst(), running.getLast())

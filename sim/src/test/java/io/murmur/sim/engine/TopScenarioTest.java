@@ -121,12 +121,22 @@ class TopScenarioTest {
     }
 
     @Test
-    void aGroupWhoseMembersLeaveIsNeverLost() {
+    void aGroupWhoseMembersLeaveIsGoneAtOnce() {
+        try (SmallTree tree = tree(4)) {
+            members(tree, otherGroup(tree)).forEach(tree::leave);
+            tree.run(1);
+            assertTrue(tree.isOne(), tree::describe);
+            assertEquals(0, missing(tree, leader(tree)));
+        }
+    }
+
+    @Test
+    void aTreeShrinksToOneGroupWithoutLosingAny() {
         try (SmallTree tree = tree(6)) {
             tree.afterEachRound(() -> assertTrue(tree.allKnowAsLost(Set.of()), tree::describe));
             while (tree.groups().size() > 1) {
                 members(tree, otherGroup(tree)).forEach(tree::leave);
-                assertSoon(tree, 4, () -> tree.isOne() && missing(tree, leader(tree)) == 0);
+                assertSoon(tree, 8, () -> tree.isOne() && missing(tree, leader(tree)) == 0);
                 tree.run(8);
             }
             assertSoon(tree, 30, () -> tree.isOne() && tree.view(leader(tree)).tree().top() == 0);

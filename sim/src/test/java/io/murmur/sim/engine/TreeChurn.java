@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
@@ -18,7 +19,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * One seeded run in which a tree grows, shrinks, is partitioned and loses groups. It must end as one tree with one
- * acting leader, with every write that a running agent held, and without lost groups unless agents crashed.
+ * acting leader, with every write that a running agent held, and without lost groups unless agents stopped.
  */
 final class TreeChurn {
     private static final int CAPACITY = 100;
@@ -27,6 +28,9 @@ final class TreeChurn {
     private static final int SETTLE_SECONDS = 180;
 
     private final long seed;
+    /** Whether no agent ever stops. Nothing may then stay lost. */
+    private final boolean partitionsOnly;
+
     private final Random random;
     private final SmallTree tree;
     private final List<String> steps = new ArrayList<>();
@@ -35,18 +39,21 @@ final class TreeChurn {
     private final Map<Integer, SwarmTerm> known = new HashMap<>();
     /** The highest term in which an agent has acted for the swarm. */
     private long highest;
-    /** Whether the swarm may be several trees, because it has not been one since a partition or a loss of quorum. */
+    /** Whether the swarm may be several trees, because it has not been one since a partition, a restart or the end of a unit. */
     private boolean divided = true;
 
     private boolean cut;
-    private boolean everCrashed;
 
     TreeChurn(long seed, EventSink events) {
         this.seed = seed;
+        partitionsOnly = seed % 4 == 0;
         random = new Random(SplitMix64.next(seed));
         int groupMax = random.nextInt(4, 9);
         int groupMin = random.nextInt(2, groupMax / 2 + 1);
-        tree = new SmallTree(seed, CAPACITY, groupMax, groupMin, events);
+        tree = new SmallTree(seed, CAPACITY, groupMax, groupMin, (agent, now, event) -> {
+            divided |= event instanceof TreeEvent.Abandoned;
+            events.observe(agent, now, event);
+        });
         steps.add("groups of " + groupMin + " to " + groupMax);
     }
 
@@ -73,20 +80,19 @@ final class TreeChurn {
     private void step() {
         List<Integer> running = tree.running();
         int some = random.nextInt(running.size());
-        switch (random.nextInt(9)) {
+        switch (partitionsOnly ? random.nextInt(4) : random.nextInt(9)) {
             case 0 -> tree.grow(note("grow", random.nextInt(1, 40)));
-            case 1 -> pick(running, note("leave one by one", some)).forEach(this::leaveAndWait);
-            case 2 -> someGroups("groups leave").forEach(this::leave);
-            case 3 -> pick(running, note("crash", some)).forEach(this::crash);
-            case 4 -> someGroups("groups crash").forEach(this::crash);
-            case 5 ->
-                cut(new Cut.Random(random.nextLong(), note("cut per cent", random.nextInt(10, 51)) / 100.0, false));
-            case 6 -> cut(new Cut.Off(new ZoneRange(0, note("cut below", running.get(some) + 1))));
+            case 4 -> pick(running, note("leave one by one", some)).forEach(this::leaveAndWait);
+            case 5 -> someGroups("groups leave").forEach(tree::leave);
+            case 6 -> pick(running, note("crash", some)).forEach(this::crash);
+            case 8 -> someGroups("groups crash").forEach(this::crash);
+            case 1 -> cut(new Cut.Random(random.nextLong(), note("cut per cent", random.nextInt(10, 51)) / 100.0, false));
+            case 2 -> cut(new Cut.Off(new ZoneRange(0, note("cut below", running.get(some) + 1))));
             case 7 -> restart();
             default -> {
                 if (cut) {
                     heal();
-                } else if (running.size() > 1) {
+                } else if (running.size() > 1 && !partitionsOnly) {
                     tree.acting().stream().limit(1).forEach(leader -> crash(note("crash leader", leader)));
                 }
             }
@@ -111,19 +117,12 @@ final class TreeChurn {
                 .toList();
     }
 
-    private void leave(int index) {
-        divided = true; // many at once may take a quorum with them
-        tree.leave(index);
-    }
-
     private void leaveAndWait(int index) {
         tree.leave(index);
         tree.run(1);
     }
 
     private void crash(int index) {
-        divided = true;
-        everCrashed = true;
         crashed.add(index);
         tree.swarm.crash(index);
     }
@@ -167,7 +166,7 @@ final class TreeChurn {
     }
 
     private void resolveLosses() {
-        if (!everCrashed) {
+        if (partitionsOnly) {
             await("no group is lost", () -> tree.allKnowAsLost(Set.of()));
         }
         int operator = pick(tree.running(), 1).getFirst();

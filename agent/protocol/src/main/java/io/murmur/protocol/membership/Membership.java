@@ -83,6 +83,8 @@ public final class Membership implements Piggyback {
         if (member.id() == local.id()) {
             claims.clear();
             claims.add(member, local.id());
+        } else if (member.status() == Status.DEAD && local.roster().find(member.id()) == null) {
+            onClaim(member, local.nowMillis(), true); // a dead member of a former group; the source is the time of death
         } else {
             onClaim(member, local.id(), true);
         }
