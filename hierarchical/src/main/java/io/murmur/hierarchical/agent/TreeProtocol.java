@@ -131,7 +131,8 @@ final class TreeProtocol {
         List<Contact> nodes =
                 directory.at(local.random().nextInt(directory.size())).nodes();
         Contact node = nodes.isEmpty() ? null : nodes.get(local.random().nextInt(nodes.size()));
-        if (node != null && node.id() != local.id() && local.roster().find(node.id()) == null) {
+        Member peer = node == null ? null : local.roster().find(node.id());
+        if (node != null && (peer == null || !peer.status().live())) { // a former peer stays in the roster
             local.openLink(node.address(), node.id());
         }
     }

@@ -279,8 +279,7 @@ final class Leader implements Role {
         boolean committed =
                 followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
         if (committed && acts(context.nowNanos) && context.wanted.size() > 0) {
-            Configuration next =
-                    nextConfiguration();
+            Configuration next = nextConfiguration();
             boolean stuck = !next.equals(configuration) && !configure(next);
             persistDeadlineNanos = stuck
                     ? Math.min(persistDeadlineNanos, context.nowNanos + context.settings.leaseNanos())

@@ -22,6 +22,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -158,13 +159,13 @@ public final class LocalGroup implements ElectionHost {
         }
     }
 
-    /**
-     * Returns the number of members that the configuration implies. A new leader has yet to learn of some. Seats make
-     * the number meaningless in a small unit.
-     */
+    /** Returns the number of voters that hold no seat. A new leader has yet to hear from some of these members. */
     public int impliedMembers() {
-        int voters = election.configuration().members().size();
-        return level > 0 && voters <= Seats.VOTERS_MIN ? 1 : voters;
+        Configuration voters = election.configuration();
+        long seats = Arrays.stream(groups.seatHolders(group).toArray())
+                .filter(voters::contains)
+                .count();
+        return voters.members().size() - (int) seats;
     }
 
     /** Returns whether {@link #retire} has taken effect. */

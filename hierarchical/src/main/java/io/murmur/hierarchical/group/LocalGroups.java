@@ -222,6 +222,10 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return seats == null ? List.of() : seats.memberships();
     }
 
+    Ids seatHolders(long unit) {
+        return seats == null ? Ids.NONE : seats.holders(unit);
+    }
+
     boolean isInUnit() {
         return memberships.size() > 1 || seats != null;
     }
@@ -405,8 +409,9 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     public void updateMembers(LocalGroup membership) {
         Ids members = members(membership.level());
         if (membership.level() > 0) {
-            Ids holders = seats == null ? Ids.NONE : seats.holders(membership.group());
-            members = GroupMembers.withSeats(members, membership, tree, holders, membership.isNewLeader(settings.formation()));
+            Ids holders = seatHolders(membership.group());
+            members = GroupMembers.withSeats(
+                    members, membership, tree, holders, membership.isNewLeader(settings.formation()));
         }
         if (members.size() > 0) {
             membership.election().members(local.nowNanos(), members);
@@ -418,7 +423,12 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         LocalGroup membership = at(level);
         return level == 0
                 ? liveMembers()
-                : interner.intern(GroupMembers.ofUnit(level, local.id(), tree, membership, membership != null && membership.isNewLeader(settings.formation())));
+                : interner.intern(GroupMembers.ofUnit(
+                        level,
+                        local.id(),
+                        tree,
+                        membership,
+                        membership != null && membership.isNewLeader(settings.formation())));
     }
 
     @SuppressWarnings("ReferenceEquality") // rosters are immutable

@@ -44,10 +44,14 @@ public final class SenderChecks {
         return rejection != null || consistent ? rejection : TreeEvent.Reason.DOES_NOT_ADD_UP;
     }
 
-    /** Returns whether the sender leads the parent unit of a group that this agent leads. */
+    /**
+     * Returns whether the sender leads the parent unit of a group that this agent leads. A group that is to merge never
+     * becomes a voter there, so its leader may know the unit's leader only from the descriptor.
+     */
     public boolean isParentLeader(@Nullable LocalGroup membership, long from) {
         LocalGroup up = membership == null || !membership.leads() ? null : groups.at(membership.level() + 1);
-        return up != null && up.election().leader() == from;
+        Descriptor unit = up == null || up.isLed() ? null : groups.tree().unit(up.level());
+        return (up != null && up.election().leader() == from) || (unit != null && unit.numberOf(from) == 0);
     }
 
     /** Returns why an address list is rejected, or null. */

@@ -64,7 +64,8 @@ final class SmallTree implements AutoCloseable {
                 1,
                 agents,
                 scenario.network().conditions(seed),
-                Plan.Start.ELECTED, FactPlan.NONE));
+                Plan.Start.ELECTED,
+                FactPlan.NONE));
     }
 
     /** Returns a settled tree of exactly this many groups of at most four agents. */

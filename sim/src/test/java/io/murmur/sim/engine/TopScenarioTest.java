@@ -43,7 +43,10 @@ class TopScenarioTest {
 
     private static long otherGroup(SmallTree tree) {
         long own = groupOf(tree, leader(tree));
-        return tree.groups().keySet().stream().filter(group -> group != own).findFirst().orElseThrow();
+        return tree.groups().keySet().stream()
+                .filter(group -> group != own)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static List<Integer> members(SmallTree tree, long group) {
@@ -111,9 +114,11 @@ class TopScenarioTest {
             tree.run(GIVEN_UP_SECONDS);
             assertTrue(tree.isOne() && tree.allKnowAsLost(Set.of(lost)), tree::describe);
             assertEquals(0, tree.view(leader(tree)).tree().top());
-            assertTrue(term(tree).generation() > before.generation() && term(tree).term() > before.term());
+            assertTrue(
+                    term(tree).generation() > before.generation() && term(tree).term() > before.term());
             Contact last = tree.view(leader(tree)).lost().getFirst().last();
-            assertTrue(dead.contains(Population.indexOf(Objects.requireNonNull(last).address())));
+            assertTrue(dead.contains(
+                    Population.indexOf(Objects.requireNonNull(last).address())));
 
             tree.forget(tree.running().getLast(), lost);
             assertSoon(tree, 4, () -> tree.allKnowAsLost(Set.of()) && missing(tree, leader(tree)) == 0);
@@ -139,7 +144,10 @@ class TopScenarioTest {
                 assertSoon(tree, 8, () -> tree.isOne() && missing(tree, leader(tree)) == 0);
                 tree.run(8);
             }
-            assertSoon(tree, 30, () -> tree.isOne() && tree.view(leader(tree)).tree().top() == 0);
+            assertSoon(
+                    tree,
+                    30,
+                    () -> tree.isOne() && tree.view(leader(tree)).tree().top() == 0);
         }
     }
 
@@ -147,7 +155,8 @@ class TopScenarioTest {
     @ValueSource(ints = {2, 4, 8})
     void neitherSideOfAPartitionIsWholeUntilTheyUnite(int groups) {
         try (SmallTree tree = tree(groups)) {
-            int border = Collections.max(members(tree, groupOf(tree, tree.running().size() / 3))) + 1;
+            int border =
+                    Collections.max(members(tree, groupOf(tree, tree.running().size() / 3))) + 1;
             tree.cut(new Cut.Off(new ZoneRange(0, border)));
             tree.run(GIVEN_UP_SECONDS);
             tree.afterEachRound(() -> assertTrue(
@@ -173,7 +182,8 @@ class TopScenarioTest {
             members.stream().skip(1).forEach(tree.swarm::crash);
             assertSoon(tree, 8, () -> !tree.lost(leader(tree)).isEmpty());
             assertSoon(tree, 15, () -> tree.isOne() && tree.allKnowAsLost(Set.of()));
-            assertEquals(members.size() - 1, tree.agent(members.getFirst()).roster().dead());
+            assertEquals(
+                    members.size() - 1, tree.agent(members.getFirst()).roster().dead());
         }
     }
 
@@ -200,7 +210,8 @@ class TopScenarioTest {
             all.forEach(tree::restart);
             tree.refreshSeeds();
             tree.afterEachRound(() -> tree.acting()
-                    .forEach(index -> assertTrue(tree.view(index).leader().term().covers(before))));
+                    .forEach(
+                            index -> assertTrue(tree.view(index).leader().term().covers(before))));
             assertSoon(tree, 30, () -> tree.isOne() && tree.allKnowAsLost(Set.of()));
         }
     }

@@ -86,7 +86,8 @@ final class TreeChurn {
             case 5 -> someGroups("groups leave").forEach(tree::leave);
             case 6 -> pick(running, note("crash", some)).forEach(this::crash);
             case 8 -> someGroups("groups crash").forEach(this::crash);
-            case 1 -> cut(new Cut.Random(random.nextLong(), note("cut per cent", random.nextInt(10, 51)) / 100.0, false));
+            case 1 ->
+                cut(new Cut.Random(random.nextLong(), note("cut per cent", random.nextInt(10, 51)) / 100.0, false));
             case 2 -> cut(new Cut.Off(new ZoneRange(0, note("cut below", running.get(some) + 1))));
             case 7 -> restart();
             default -> {

@@ -84,7 +84,10 @@ public final class Membership implements Piggyback {
             claims.clear();
             claims.add(member, local.id());
         } else if (member.status() == Status.DEAD && local.roster().find(member.id()) == null) {
-            onClaim(member, local.nowMillis(), true); // a dead member of a former group; the source is the time of death
+            onClaim(
+                    member,
+                    local.nowMillis(),
+                    true); // a dead member of a former group; the source is the time of death
         } else {
             onClaim(member, local.id(), true);
         }
