@@ -6,7 +6,6 @@ import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.choice.SelectionRequest;
-import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -14,9 +13,11 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.TagMatcher;
@@ -56,7 +57,9 @@ final class Choosing {
         Collections.shuffle(members, order);
         List<Entry> entries =
                 members.stream().flatMap(member -> entries(member.id())).toList();
-        entries.forEach(entry -> catalogue.event(new Event.EntryWritten(entry)));
+        Limits limits = new Limits(
+                Limits.KEY_BYTES_CEILING, Limits.VALUE_BYTES_CEILING, Limits.ENTRIES_CEILING, Long.MAX_VALUE);
+        catalogue.update(State.empty(limits).apply(entries));
         roster = Roster.of(members);
     }
 

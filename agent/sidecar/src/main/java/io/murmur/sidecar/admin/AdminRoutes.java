@@ -6,12 +6,15 @@ import static io.murmur.sidecar.http.ProblemKind.CUT;
 import static io.murmur.sidecar.http.ProblemKind.KEY_FILE;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 
+import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.admin.OperationDocuments.ReloadDocument;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.gather.GatherParameters;
+import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
@@ -29,11 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The admin routes: reload, key rotation, version and health. */
 public record AdminRoutes(Node node, Operations operations, String version) implements Feature {
-    /** A key rotation step. Returns the number of the affected key, or null if it changes nothing. */
+    /** A key rotation step. Returns the number of the affected key. */
     @FunctionalInterface
     private interface Step {
-        @Nullable
-        Integer run() throws OperationException;
+        int run() throws OperationException;
     }
 
     @Override
@@ -66,9 +68,15 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
                         .summary("Reloads the agent's configuration and keys.")
                         .responds(ReloadDocument.class)
                         .problems(CONFIGURATION, CUT),
-                Route.get("/v1/keys", request -> keys(() -> null))
-                        .summary("Lists each agent's key numbers.")
-                        .responds(KeysDocument.class),
+                Route.get("/v1/keys", this::listKeys)
+                        .summary("Lists each agent's key numbers, and counts the agents that have the same.")
+                        .parameters(
+                                GatherParameters.GROUP,
+                                GatherParameters.WITHIN,
+                                GatherParameters.LIMIT,
+                                GatherParameters.AFTER)
+                        .responds(KeysDocument.class)
+                        .problems(BUSY),
                 Route.post("/v1/keys", request -> keys(operations.keys()::add))
                         .role(AccessRole.ADMIN)
                         .summary("Generates a key and distributes it to all agents.")
@@ -115,12 +123,28 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
 
     private ApiResponse keys(Step step) throws ApiException {
         try {
-            Integer changed = step.run();
-            return ApiResponse.json(
-                    200, KeysDocument.of(changed, operations.keys().holders()));
+            return document(step.run(), GatherRequest.SWARM, 0, PagedQuery.LIMIT_MAX);
         } catch (OperationException e) {
             throw toApiException(e);
         }
+    }
+
+    private ApiResponse listKeys(ApiRequest request) throws ApiException {
+        try {
+            return document(
+                    null,
+                    GatherRequest.of(request),
+                    GatherParameters.afterId(request),
+                    request.number(GatherParameters.LIMIT));
+        } catch (OperationException e) {
+            throw toApiException(e);
+        }
+    }
+
+    private ApiResponse document(@Nullable Integer changed, GatherRequest request, long after, int limit)
+            throws OperationException {
+        SwarmKeys swarm = operations.keys().swarm();
+        return ApiResponse.json(200, KeysDocument.of(changed, swarm.list(request, after, limit), swarm.tally(request)));
     }
 
     private static int number(String text) throws ApiException {

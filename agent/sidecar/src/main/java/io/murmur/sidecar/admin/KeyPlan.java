@@ -90,6 +90,15 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
         return all.keyIds().contains(items.getFirst().number) ? all.only(numbers()) : ring;
     }
 
+    /** Returns the planned keys that a keyring lacks; none if an operator has edited the key file since. */
+    List<Integer> lacking(Keyring ring) {
+        return known().containsAll(ring.keyIds())
+                ? numbers().stream()
+                        .filter(number -> !ring.keyIds().contains(number))
+                        .toList()
+                : List.of();
+    }
+
     byte[] encode() {
         ByteBuffer out = ByteBuffer.allocate(3 + KEYS_MAX * (3 + WrappedKey.BYTES) + 2 * RETIRED_MAX);
         out.put(FORMAT).put((byte) items.size());

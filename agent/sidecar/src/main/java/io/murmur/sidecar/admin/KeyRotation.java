@@ -1,16 +1,17 @@
 package io.murmur.sidecar.admin;
 
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.facts.FactNames;
+import io.murmur.hierarchical.facts.MemberFacts;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.WriteRejection;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.admin.OperationException.Reason;
 import io.murmur.sidecar.feature.Feature;
-import io.murmur.sidecar.node.Counted;
+import io.murmur.sidecar.gather.GatherRequest;
+import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.publish.FactPublisher;
 import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.security.KeyFile;
 import io.murmur.sidecar.security.Keyring;
@@ -19,13 +20,12 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.FileSystemException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rotates the keys of a running swarm. The agent that receives an operator's request publishes a {@link KeyPlan}. Every
@@ -35,16 +35,14 @@ import java.util.stream.Stream;
 public final class KeyRotation implements Feature {
     private static final Logger LOG = System.getLogger(KeyRotation.class.getName());
 
-    /** How long a step waits for all agents. The response then shows which ones lag behind. */
-    private static final long STEP_TIMEOUT_MILLIS = 5_000;
-
     private final Node node;
     private final ConfigSource source;
     private final ActiveKeys keys;
     private final KeyEntries entries;
     private final SecureRandom random = new SecureRandom();
     private final Publisher publisher;
-    private String lastWarning = "";
+    private final FactPublisher facts;
+    private final SwarmKeys swarm;
 
     public KeyRotation(ConfigSource source, ActiveKeys keys, KeyEntries entries) {
         this.node = keys.node();
@@ -52,32 +50,19 @@ public final class KeyRotation implements Feature {
         this.keys = keys;
         this.entries = entries;
         this.publisher = new Publisher(node);
+        this.facts = new FactPublisher(node);
+        this.swarm = new SwarmKeys(keys);
         entries.restore(node.view().state());
     }
-
-    /**
-     * An agent and its keys.
-     *
-     * @param numbers its key numbers, primary first; empty if it has not published them
-     */
-    public record Holder(Member member, List<Integer> numbers) {}
 
     /** Returns this agent's current keyring. */
     public Keyring ring() {
         return keys.ring();
     }
 
-    /** Returns all members that have not left and their keys, starting with this agent. */
-    public List<Holder> holders() {
-        List<Holder> holders = new ArrayList<>();
-        long self = node.self().id();
-        holders.add(new Holder(node.self(), keys.ring().keyIds()));
-        node.view().roster().forEach(member -> {
-            if (member.id() != self && member.status() != Status.LEFT) {
-                holders.add(new Holder(member, entries.heldBy(member.id())));
-            }
-        });
-        return holders;
+    /** Returns the keys of all agents. */
+    public SwarmKeys swarm() {
+        return swarm;
     }
 
     /** Generates a key, distributes it to all agents, and returns its number. */
@@ -94,7 +79,7 @@ public final class KeyRotation implements Feature {
             number = Keyring.keyId(key);
             publishPlan(before.plus(item(key)));
         }
-        awaitAll(held -> held.contains(number));
+        swarm.await(held -> held.contains(number));
         return number;
     }
 
@@ -112,7 +97,7 @@ public final class KeyRotation implements Feature {
             }
             publishPlan(KeyPlan.of(others, before).plus(item(key)));
         }
-        awaitAll(held -> held.contains(number));
+        swarm.await(held -> held.contains(number));
     }
 
     private KeyPlan.Item item(String key) {
@@ -121,9 +106,11 @@ public final class KeyRotation implements Feature {
 
     /** Makes a key the primary, with which all agents encrypt. Every live agent must already have it. */
     public void use(int number) throws OperationException {
+        SwarmKeys.Tally tally = tally(number);
         synchronized (keys) {
             requireKey(number);
-            require(
+            swarm.require(
+                    tally,
                     held -> held.contains(number),
                     "these agents have not reported the key " + Keyring.formatId(number)
                             + ", and would be cut off: %s. Add it to their key files and run `murmur reload` there");
@@ -133,17 +120,19 @@ public final class KeyRotation implements Feature {
                     .toList();
             publishPlan(KeyPlan.of(numbers, before));
         }
-        awaitAll(held -> held.indexOf(number) == 0);
+        swarm.await(held -> held.indexOf(number) == 0);
     }
 
     /** Removes a key from all agents. It must not be any live agent's primary. */
     public void remove(int number) throws OperationException {
+        SwarmKeys.Tally tally = tally(number);
         synchronized (keys) {
             requireKey(number);
             KeyPlan before = currentPlan();
             List<Integer> numbers =
                     before.numbers().stream().filter(other -> other != number).toList();
-            require(
+            swarm.require(
+                    tally,
                     held -> !numbers.isEmpty()
                             && !held.isEmpty()
                             && numbers.contains(held.getFirst())
@@ -152,7 +141,7 @@ public final class KeyRotation implements Feature {
                             + " or have not reported their keys, and would be cut off: %s. Switch to another with `murmur keys use`");
             publishPlan(KeyPlan.of(numbers, before));
         }
-        awaitAll(held -> !held.contains(number));
+        swarm.await(held -> !held.contains(number));
     }
 
     /** Returns this agent's keys as a successor of the swarm's newest plan. Throws if it could not apply that plan. */
@@ -191,46 +180,11 @@ public final class KeyRotation implements Feature {
         }
     }
 
-    /** Throws unless the keys of every live agent match. {@code why} is a format for the agents that do not. */
-    private void require(Predicate<List<Integer>> wanted, String why) throws OperationException {
-        String missing = missing(wanted);
-        if (!missing.isEmpty()) {
-            throw new OperationException(Reason.CUT, why.formatted(missing));
-        }
-        if (node.config().hierarchical()) {
-            long other = entries.count(owner -> node.view().roster().find(owner) == null, wanted.negate());
-            if (other > 0) {
-                throw new OperationException(
-                        Reason.CUT, why.formatted(other + " of other groups, some of which may be gone"));
-            }
-            long live = count();
-            long matching = entries.count(_ -> true, wanted);
-            if (matching < live) {
-                throw new OperationException(
-                        Reason.CUT,
-                        why.formatted("some of other groups, since only " + matching + " of " + live
-                                + " agents have reported matching keys"));
-            }
-        }
-    }
-
-    /** Returns the names of the live members whose keys do not match. */
-    private String missing(Predicate<List<Integer>> wanted) {
-        return holders().stream()
-                .filter(holder -> holder.member().status().live() && !wanted.test(holder.numbers()))
-                .map(holder -> holder.member().name())
-                .collect(Collectors.joining(", "));
-    }
-
-    /** Counts the live agents of a tree, where the roster covers only this agent's group. */
-    private int count() throws OperationException {
-        Counted counted = node.count()
-                .completeOnTimeout(new Counted.Unanswered(), STEP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
-        if (counted instanceof Counted.Answered(Census census) && !census.partial()) {
-            return census.summary().live();
-        }
-        throw new OperationException(Reason.BUSY, "no leader knows how many agents there are; retry shortly");
+    /** Counts the swarm's keys once this agent's own are published. A gather takes time, so hold no lock. */
+    private SwarmKeys.Tally tally(int number) throws OperationException {
+        requireKey(number);
+        publishKeys().exceptionally(rejected -> null).join();
+        return swarm.tally(GatherRequest.SWARM);
     }
 
     private void publishPlan(KeyPlan plan) throws OperationException {
@@ -247,49 +201,55 @@ public final class KeyRotation implements Feature {
         tick();
     }
 
-    /** Waits until the keys of every live member match, or until the timeout. */
-    private void awaitAll(Predicate<List<Integer>> wanted) {
-        try {
-            entries.await(() -> missing(wanted).isEmpty(), STEP_TIMEOUT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** Applies the newest plan and publishes this agent's key numbers. */
     @Override
     public void tick() {
         synchronized (keys) {
             KeyPlan plan = entries.plan();
-            if (plan != null) {
-                adopt(plan.applyTo(keys.ring()));
+            String problem = plan == null ? "" : adopt(plan);
+            if (problem.isEmpty()) {
+                node.troubles().clear(Trouble.KEYRING, "this agent has the swarm's keys again");
+            } else {
+                node.troubles().raise(Trouble.KEYRING, problem);
             }
-            List<Integer> numbers = keys.ring().keyIds();
-            // A swarm that has only ever had one key needs no entry for each agent.
-            if (plan != null
-                    || numbers.size() > 1
-                    || !entries.heldBy(node.self().id()).isEmpty()) {
-                var _ = publisher.publish(KeyEntries.HELD, KeyEntries.encode(numbers), Lifetime.FOREVER);
-            }
+            var _ = publishKeys();
         }
     }
 
-    /** Saves the keys before using them, so that a restart cannot lose one. */
-    private void adopt(Keyring next) {
-        if (next.equals(keys.ring())) {
-            return;
+    private CompletableFuture<@Nullable Outcome> publishKeys() {
+        synchronized (keys) {
+            List<Integer> numbers = keys.ring().keyIds();
+            // A swarm that has only ever had one key needs no entry for each agent.
+            boolean needed = entries.plan() != null || numbers.size() > 1 || facts.current(FactNames.KEYS) != null;
+            return needed
+                    ? facts.publish(FactNames.KEYS, MemberFacts.encodeKeys(numbers))
+                    : CompletableFuture.completedFuture(null);
         }
-        try {
-            save(next);
-        } catch (IOException e) {
-            warnOnce("the swarm has changed its keys to " + text(next) + ", and this agent cannot save them: "
-                    + (e instanceof FileSystemException ? e : e.getMessage())
-                    + ". Change them by hand and run `murmur reload`");
-            return;
+    }
+
+    /**
+     * Saves a plan's keys before using them, so that a restart cannot lose one. Returns what keeps the agent from
+     * following the plan, or the empty string.
+     */
+    private String adopt(KeyPlan plan) {
+        Keyring next = plan.applyTo(keys.ring());
+        if (!next.equals(keys.ring())) {
+            try {
+                save(next);
+            } catch (IOException e) {
+                return "the swarm has changed its keys to " + text(next.keyIds())
+                        + ", and this agent cannot save them: "
+                        + (e instanceof FileSystemException ? e : e.getMessage())
+                        + ". Change them by hand and run `murmur reload`";
+            }
+            keys.apply(node.config(), next);
+            LOG.log(Logger.Level.INFO, "the swarm has changed its keys: this agent now has {0}", text(next.keyIds()));
         }
-        keys.apply(node.config(), next);
-        lastWarning = "";
-        LOG.log(Logger.Level.INFO, "the swarm has changed its keys: this agent now has {0}", text(next));
+        List<Integer> lacking = plan.lacking(next);
+        return lacking.isEmpty()
+                ? ""
+                : "this agent lacks the swarm's key " + text(lacking)
+                        + ": copy the key file of an agent that has it, and run `murmur reload`";
     }
 
     private void save(Keyring next) throws IOException {
@@ -307,14 +267,7 @@ public final class KeyRotation implements Feature {
         file.write(next.encoded());
     }
 
-    private void warnOnce(String why) {
-        if (!why.equals(lastWarning)) {
-            lastWarning = why;
-            LOG.log(Logger.Level.WARNING, why);
-        }
-    }
-
-    private static String text(Keyring ring) {
-        return ring.keyIds().stream().map(Keyring::formatId).collect(Collectors.joining(", "));
+    private static String text(List<Integer> numbers) {
+        return numbers.stream().map(Keyring::formatId).collect(Collectors.joining(", "));
     }
 }

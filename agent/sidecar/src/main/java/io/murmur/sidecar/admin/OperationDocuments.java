@@ -1,9 +1,14 @@
 package io.murmur.sidecar.admin;
 
-import io.murmur.sidecar.admin.KeyRotation.Holder;
+import io.murmur.sidecar.admin.SwarmKeys.Holder;
+import io.murmur.sidecar.admin.SwarmKeys.KeySet;
+import io.murmur.sidecar.admin.SwarmKeys.Listing;
+import io.murmur.sidecar.admin.SwarmKeys.Tally;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.security.Keyring;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of the admin routes. As in {@link Encodings}, their comments become the API's descriptions. */
@@ -26,13 +31,46 @@ public final class OperationDocuments {
      * The swarm's keys, identified by number. Key material is never returned.
      *
      * @param key the key that was added, made primary or removed; absent if no change was requested
-     * @param agents all members that have not left, starting with this agent
+     * @param agents the members that have not left, starting with this agent and its group. In a tree, one page of
+     *     the others follows, and after a change also one agent of each set
+     * @param total the number of agents on all pages
+     * @param next the value of {@code after} for the next page; absent on the last
+     * @param sets the live agents of the whole answer, counted by their keys
+     * @param coverage whom the answer covers
      */
-    public record KeysDocument(@Nullable String key, List<KeyHolderDocument> agents) {
-        static KeysDocument of(@Nullable Integer changed, List<Holder> holders) {
+    public record KeysDocument(
+            @Nullable String key,
+            List<KeyHolderDocument> agents,
+            int total,
+            @Nullable String next,
+            @Nullable List<KeySetDocument> sets,
+            @Nullable CoverageDocument coverage) {
+        static KeysDocument of(@Nullable Integer changed, Listing listing, Tally tally) {
+            Stream<Holder> examples =
+                    changed == null ? Stream.empty() : tally.sets().stream().map(KeySet::example);
             return new KeysDocument(
                     changed == null ? null : Keyring.formatId(changed),
-                    holders.stream().map(KeyHolderDocument::of).toList());
+                    SwarmKeys.distinct(Stream.concat(listing.holders().stream(), examples)).stream()
+                            .map(KeyHolderDocument::of)
+                            .toList(),
+                    listing.total(),
+                    listing.next() == 0 ? null : Encodings.hex(listing.next()),
+                    tally.sets().stream().map(KeySetDocument::of).toList(),
+                    listing.coverage().partial() ? listing.coverage() : tally.coverage());
+        }
+    }
+
+    /**
+     * The live agents that have the same keys, in the same order.
+     *
+     * @param keys their key numbers; empty for the agents that have not published them
+     * @param agents how many they are
+     * @param example the name of one of them
+     */
+    public record KeySetDocument(List<String> keys, int agents, String example) {
+        static KeySetDocument of(KeySet set) {
+            KeyHolderDocument example = KeyHolderDocument.of(set.example());
+            return new KeySetDocument(example.keys(), set.agents(), example.name());
         }
     }
 

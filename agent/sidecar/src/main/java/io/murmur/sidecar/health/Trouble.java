@@ -31,7 +31,9 @@ public enum Trouble {
     /** The voters cannot decide. Gossip and the ledger are unaffected. */
     QUORUM(true),
     /** The swarm has both flat agents and a tree. */
-    TOPOLOGY(true);
+    TOPOLOGY(true),
+    /** The agent lacks a key that the swarm has distributed, or cannot save a change of keys. */
+    KEYRING(true);
 
     private final boolean ready;
 

@@ -2,11 +2,12 @@ package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSwarm;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
-import io.murmur.sidecar.publish.Liveness;
 import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.security.Keyring;
 import java.nio.ByteBuffer;
@@ -97,8 +98,11 @@ final class LedgerMembers implements LedgerSwarm {
     }
 
     private boolean isAlive(View view, Entry card) {
-        return Liveness.isAlive(
-                Liveness.status(view.roster(), card.owner()), node.config().hierarchical(), view.isVisible(card));
+        Member owner = view.roster().find(card.owner());
+        if (owner == null || owner.status() == Status.LEFT) { // in a tree it may be in another group
+            return node.config().hierarchical() && view.isVisible(card);
+        }
+        return owner.status().live();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.murmur.sidecar.publish;
 import io.murmur.config.Config;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +32,34 @@ public final class Publisher {
     private static final Desired ABSENT = new Desired(null, Lifetime.FOREVER);
 
     private final Node node;
+    private final Scope scope;
     private final Map<String, Slot> slots = new HashMap<>();
 
     /** @param value null if the entry should not exist */
     private record Desired(@Nullable Bytes value, Lifetime lifetime) {}
 
-    /** The desired state of an entry, and the latest attempt to write it. */
-    private record Slot(Desired desired, CompletableFuture<@Nullable Outcome> write) {}
+    /**
+     * The desired state of an entry, and the latest attempt to write it.
+     *
+     * @param startedNanos when that attempt started, in monotonic time, which a step of the wall clock does not affect
+     */
+    private record Slot(Desired desired, CompletableFuture<@Nullable Outcome> write, long startedNanos) {
+        /** Returns whether the finished attempt succeeded less than half of a TTL ago. */
+        boolean isRecent(long nowNanos) {
+            return !write.isCompletedExceptionally()
+                    && !(write.join() instanceof Outcome.Rejected)
+                    && TimeUnit.NANOSECONDS.toMillis(nowNanos - startedNanos) <= desired.lifetime.millis() / 2;
+        }
+    }
 
+    /** Creates a publisher of swarm-scoped entries. */
     public Publisher(Node node) {
+        this(node, Scope.SWARM);
+    }
+
+    Publisher(Node node, Scope scope) {
         this.node = node;
+        this.scope = scope;
     }
 
     /**
@@ -86,13 +106,13 @@ public final class Publisher {
 
     /** Writes an entry without making it a desired value: it is neither retried nor renewed. */
     public CompletableFuture<Outcome> writeOnce(String name, Bytes value, Lifetime lifetime) {
-        EntryDraft draft = new EntryDraft(Bytes.of(key(name)), new EntryDraft.Value(value), Scope.SWARM, lifetime);
+        EntryDraft draft = new EntryDraft(Bytes.of(key(name)), new EntryDraft.Value(value), scope, lifetime);
         return node.write(draft, Condition.NONE, Creation.UNTRACED);
     }
 
     /** Returns this agent's entry with a name, or null if it is absent or has expired. */
     public @Nullable Entry current(String name) {
-        return node.view().find(Scope.SWARM, Scope.SWARM.position(key(name), new Hasher()));
+        return node.view().find(scope, scope.position(key(name), new Hasher()));
     }
 
     private CompletableFuture<@Nullable Outcome> update(String name, Desired desired, boolean force) {
@@ -101,33 +121,36 @@ public final class Publisher {
             // The view does not show the write in flight, so compare with that write instead.
             return last.desired.equals(desired) ? last.write : write(name, desired);
         }
-        if (force || !isCurrent(name, desired)) {
+        if (force || !isCurrent(name, desired, last)) {
             return write(name, desired);
         }
         CompletableFuture<@Nullable Outcome> unchanged = CompletableFuture.completedFuture(null);
         if (desired.value == null) {
             slots.remove(name);
         } else {
-            slots.put(name, new Slot(desired, unchanged));
+            slots.put(name, new Slot(desired, unchanged, last == null ? 0 : last.startedNanos));
         }
         return unchanged;
     }
 
-    private boolean isCurrent(String name, Desired desired) {
+    /** An entry with a TTL from an earlier run has an unknown age, so it is not current. */
+    private boolean isCurrent(String name, Desired desired, @Nullable Slot last) {
         Entry entry = current(name);
         if (entry == null || desired.value == null) {
             return entry == null && desired.value == null;
         }
-        long ttlMillis = desired.lifetime.millis();
-        long remainingMillis = node.view().ends().expiryMillis(entry) - node.wallMillis(node.nowNanos());
-        return Bytes.of(entry.value()).equals(desired.value) && (ttlMillis == 0 || remainingMillis >= ttlMillis / 2);
+        ExpiryIndex ends = node.view().ends();
+        boolean hasTtl = desired.lifetime.millis() > 0;
+        return Bytes.of(entry.value()).equals(desired.value)
+                && ends.expiresWithOwner(entry) == desired.lifetime.withOwner()
+                && (hasTtl ? last != null && last.isRecent(node.nowNanos()) : ends.expiryMillis(entry) == 0);
     }
 
     private CompletableFuture<@Nullable Outcome> write(String name, Desired desired) {
         CompletableFuture<Outcome> write = desired.value == null
-                ? node.delete(key(name), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                ? node.delete(key(name), scope, Condition.NONE, Creation.UNTRACED)
                 : writeOnce(name, desired.value, desired.lifetime);
-        Slot slot = new Slot(desired, write.<@Nullable Outcome>thenApply(outcome -> outcome));
+        Slot slot = new Slot(desired, write.<@Nullable Outcome>thenApply(outcome -> outcome), node.nowNanos());
         slots.put(name, slot);
         return slot.write;
     }

@@ -2,9 +2,9 @@
  * Entries that agents publish about themselves, such as services, tags and passports. Each has a reserved name, and a key
  * that only its agent can write.
  *
- * <p>{@link io.murmur.sidecar.publish.Publisher} writes this agent's entries, {@link
- * io.murmur.sidecar.publish.PublishedIndex} reads those of all agents, and {@link io.murmur.sidecar.publish.Liveness}
- * decides whether the agent behind an entry is alive.
+ * <p>{@link io.murmur.sidecar.publish.Publisher} writes this agent's entries, and {@link
+ * io.murmur.sidecar.publish.PublishedIndex} reads the swarm-scoped ones of all agents. Facts, which in a tree stay in their
+ * group, go through a {@link io.murmur.sidecar.publish.FactPublisher}.
  */
 @NullMarked
 package io.murmur.sidecar.publish;

@@ -18,6 +18,8 @@ import io.murmur.sidecar.kv.RequestKeys;
 import io.murmur.sidecar.ledger.LedgerGossip;
 import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.ledger.LedgerRoutes;
+import io.murmur.sidecar.legacy.RemoteAgents;
+import io.murmur.sidecar.legacy.SwarmCopies;
 import io.murmur.sidecar.log.IsolationWatch;
 import io.murmur.sidecar.node.MemoryTrouble;
 import io.murmur.sidecar.node.Node;
@@ -58,6 +60,7 @@ final class Features {
     // Observers exist before the agent starts, so that they miss no event.
     private final KeyEntries keyEntries = new KeyEntries();
     private final Catalogue catalogue = new Catalogue();
+    private final RemoteAgents remoteAgents = new RemoteAgents();
     private final Handlers handlers = new Handlers();
     private final Feed feed;
     private final IsolationWatch isolation;
@@ -81,7 +84,8 @@ final class Features {
 
     /** Returns the observers to start the agent with. */
     List<Observer> observers() {
-        List<Observer> observers = new ArrayList<>(List.of(feed, isolation, memory, keyEntries, catalogue, handlers));
+        List<Observer> observers =
+                new ArrayList<>(List.of(feed, isolation, memory, keyEntries, remoteAgents, catalogue, handlers));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -103,6 +107,10 @@ final class Features {
         Operations operations = Operations.of(node, keyring, source, keyEntries, Preflight::check);
 
         Registrations registrations = add(new Registrations(node, catalogue));
+        if (node.config().hierarchical()) {
+            add(new SwarmCopies(node, catalogue, remoteAgents));
+        }
+        registrations.tick(); // at once, because other agents still hold the health from before a restart
         Services services = add(new Services(node, catalogue));
         TagMatcher tags = new TagMatcher(services);
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
@@ -129,7 +137,6 @@ final class Features {
             telemetry.observeApplications(registrations, handlers, dns);
         }
         handlers.start(node, tags.inbox(node));
-        registrations.tick(); // registers the configured services and tags before the API serves
         return new Handles(operations, services, registrations, dns, ledger);
     }
 
@@ -156,6 +163,10 @@ final class Features {
     /** Returns the event handlers, which close after the agent rather than with the features. */
     Handlers handlers() {
         return handlers;
+    }
+
+    Catalogue catalogue() {
+        return catalogue;
     }
 
     <F extends Feature> F add(F feature) {

@@ -16,6 +16,7 @@ import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.Registrations;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.store.DiskStore;
@@ -163,6 +164,10 @@ public final class Sidecar implements AutoCloseable {
 
     public Services services() {
         return handles.services();
+    }
+
+    public Catalogue catalogue() {
+        return features.catalogue();
     }
 
     public Registrations registrations() {

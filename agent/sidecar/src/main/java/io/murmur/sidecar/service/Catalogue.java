@@ -1,17 +1,22 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.Tags;
-import io.murmur.hierarchical.facts.EntryFields;
+import io.murmur.hierarchical.facts.FactIndex;
+import io.murmur.hierarchical.facts.FactNames;
+import io.murmur.hierarchical.facts.Facts;
+import io.murmur.hierarchical.facts.MemberFacts;
+import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
-import io.murmur.sidecar.publish.Liveness;
-import io.murmur.sidecar.publish.PublishedIndex;
-import io.murmur.sidecar.publish.PublishedIndex.Item;
+import io.murmur.sidecar.node.View;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,119 +24,160 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services, tags and load that all agents publish, indexed for lookups. A dead agent's entries stay here until they are
- * deleted. Thread-safe.
+ * The {@link Facts} in this agent's state, indexed for lookups: those of a whole flat swarm, or those of the agent's
+ * group and of agents that publish under scope {@code swarm}. Every read reflects the current view. Thread-safe.
  */
 public final class Catalogue implements Observer {
-    static final String TAGS = OwnedName.RESERVED + "tags";
-    static final String SERVICE = OwnedName.RESERVED + "service/";
-
-    private final PublishedIndex<Instance> instances =
-            new PublishedIndex<>(name -> name.startsWith(SERVICE), Catalogue::decodeInstance, this::onInstance);
-    private final Map<String, Map<InstanceId, Instance>> byService = new TreeMap<>();
+    private final FactIndex index = new FactIndex(ValueInterner.NONE);
+    private final Map<String, Map<Long, List<Published>>> byService = new TreeMap<>();
     private final AgentIndex<Tags> tags = new AgentIndex<>();
     private final AgentIndex<AgentCondition> conditions = new AgentIndex<>();
-    private final RemoteAgents remoteAgents = new RemoteAgents(this::markChanged);
-    private final List<PublishedIndex<?>> indexes = List.of(
-            instances,
-            new PublishedIndex<Tags>(TAGS::equals, this::decodeTags, this::onTags),
-            new PublishedIndex<AgentCondition>(AgentCondition.NAME::equals, this::decodeCondition, this::onCondition),
-            remoteAgents.reports());
+    private Facts facts = Facts.NONE;
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean changed = new AtomicBoolean();
     private volatile @Nullable Node node;
-    private boolean changed;
+    private volatile BiPredicate<View, Entry> remotelyAlive = (_, _) -> false;
+    /** Written only on the event loop. */
     private volatile long changes;
 
-    private record InstanceId(long owner, String name) {}
+    private @Nullable Roster notified;
 
-    /** Returns the name of a service's entry. */
-    static String entryName(String service, String id) {
-        return SERVICE + service + "/" + id;
-    }
+    /**
+     * An instance and its entry.
+     *
+     * @param newest false if the other scope has a newer entry for the instance
+     */
+    private record Published(Instance instance, Entry entry, boolean newest) {}
 
     void start(Node started) {
         node = started;
-        indexes.forEach(index -> index.restore(started.view().state()));
     }
 
-    void sweep(Supplier<State> current) {
-        indexes.forEach(index -> index.sweep(current));
+    /** Sets the test of whether the agent behind a swarm-scoped entry is alive, for agents of other groups. */
+    public void remoteLiveness(BiPredicate<View, Entry> isAlive) {
+        remotelyAlive = isAlive;
     }
 
     @Override
     public void event(Event event) {
-        indexes.forEach(index -> index.event(event));
-        if (event instanceof Event.MemberChanged) {
+        Entry entry = switch (event) {
+            case Event.EntryWritten written -> written.entry();
+            case Event.EntryApplied applied -> applied.entry();
+            default -> null;
+        };
+        if (entry != null && FactNames.of(entry) != null) {
             markChanged();
         }
     }
 
     @Override
+    @SuppressWarnings({"ReferenceEquality", "NonAtomicVolatileUpdate"}) // rosters are immutable
     public void viewPublished() {
-        indexes.forEach(PublishedIndex::viewPublished);
-        synchronized (this) {
-            if (!changed) {
-                return;
-            }
-            changed = false;
+        Node started = node;
+        Roster roster = started == null ? null : started.view().roster();
+        if (changed.getAndSet(false) || roster != notified) {
+            notified = roster;
             changes++;
+            listeners.forEach(Runnable::run);
         }
-        listeners.forEach(Runnable::run);
     }
 
-    private synchronized void markChanged() {
-        changed = true;
+    /** Notifies the listeners after the agent's next input. */
+    public void markChanged() {
+        changed.set(true);
     }
 
-    private static @Nullable Instance decodeInstance(String name, Entry entry) {
-        String[] parts = name.split("/", -1);
-        return parts.length == 4
-                ? Instance.read(entry.owner(), entry.version(), parts[2], parts[3], entry.value())
-                : null;
+    /** Returns the facts of all agents that have any, live or not. */
+    public synchronized Facts facts() {
+        refresh();
+        return facts;
     }
 
-    private synchronized @Nullable Tags decodeTags(String name, Entry entry) {
-        EntryFields facts = EntryFields.read(entry.value());
+    private void refresh() {
+        Node started = node;
+        if (started != null) {
+            update(started.view().state());
+        }
+    }
+
+    /** Indexes a state. The catalogue of a running agent does this by itself. */
+    @SuppressWarnings("ReferenceEquality") // facts are immutable
+    public synchronized void update(State state) {
+        Facts before = facts;
+        facts = index.current(state);
+        if (facts == before) {
+            return;
+        }
+        for (MemberFacts member : before.members()) {
+            if (facts.get(member.owner()) != member) {
+                remove(member);
+            }
+        }
+        for (MemberFacts member : facts.members()) {
+            if (before.get(member.owner()) != member) {
+                add(member);
+            }
+        }
+        markChanged(); // entries can leave a state without an event
+    }
+
+    private void remove(MemberFacts member) {
+        tags.set(member.owner(), null);
+        conditions.set(member.owner(), null);
+        for (Entry entry : member.entries()) {
+            byService.computeIfPresent(nameAndId(entry).getFirst(), (_, owners) -> {
+                owners.remove(member.owner());
+                return owners.isEmpty() ? null : owners;
+            });
+        }
+    }
+
+    private void add(MemberFacts member) {
+        tags.set(member.owner(), tags.intern(validTags(member)));
+        conditions.set(member.owner(), conditions.intern(member.condition()));
+        for (Published published : decode(member)) {
+            byService
+                    .computeIfAbsent(published.instance.spec().name(), _ -> new HashMap<>())
+                    .computeIfAbsent(member.owner(), _ -> new ArrayList<>(1))
+                    .add(published);
+        }
+    }
+
+    private static @Nullable Tags validTags(MemberFacts member) {
         try {
-            return facts == null ? null : tags.intern(new Tags(facts.tags()));
+            return new Tags(member.tags());
         } catch (IllegalArgumentException e) {
             return null;
         }
     }
 
-    private synchronized @Nullable AgentCondition decodeCondition(String name, Entry entry) {
-        return conditions.intern(AgentCondition.read(entry));
-    }
-
-    private synchronized void onInstance(long owner, @Nullable Item<Instance> before, @Nullable Item<Instance> after) {
-        if (after != null) {
-            byService
-                    .computeIfAbsent(after.value().spec().name(), _ -> new HashMap<>())
-                    .put(new InstanceId(owner, after.name()), after.value());
-        } else if (before != null) {
-            byService.computeIfPresent(before.value().spec().name(), (_, service) -> {
-                service.remove(new InstanceId(owner, before.name()));
-                return service.isEmpty() ? null : service;
-            });
+    private static List<Published> decode(MemberFacts member) {
+        List<Published> all = new ArrayList<>();
+        for (Entry entry : member.entries()) {
+            List<String> parts = nameAndId(entry);
+            Instance instance = parts.size() == 2
+                    ? Instance.read(entry.owner(), entry.version(), parts.getFirst(), parts.getLast(), entry.value())
+                    : null;
+            if (instance != null) {
+                boolean newest = member.services().stream().anyMatch(service -> service.version() == entry.version());
+                all.add(new Published(instance, entry, newest));
+            }
         }
-        changed = true;
+        return all;
     }
 
-    private synchronized void onTags(long owner, @Nullable Item<Tags> before, @Nullable Item<Tags> after) {
-        tags.set(owner, after == null ? null : after.value());
-        changed = true;
-    }
-
-    private synchronized void onCondition(
-            long owner, @Nullable Item<AgentCondition> before, @Nullable Item<AgentCondition> after) {
-        conditions.set(owner, after == null ? null : after.value());
-        changed = true;
+    /** Returns the parts of a service entry's name, or one empty string for any other fact. */
+    private static List<String> nameAndId(Entry entry) {
+        String name = Objects.requireNonNull(FactNames.of(entry));
+        return name.startsWith(FactNames.SERVICE)
+                ? List.of(name.substring(FactNames.SERVICE.length()).split("/", -1))
+                : List.of("");
     }
 
     /** Returns the names of all services that have an instance at a live agent, sorted. */
@@ -140,59 +186,66 @@ public final class Catalogue implements Observer {
     }
 
     private synchronized List<String> allNames() {
+        refresh();
         return List.copyOf(byService.keySet());
     }
 
     /** Returns the instances of a service at live agents, healthy or not. */
     public List<Instance> instances(String service) {
-        return allInstances(service).stream().filter(this::isAlive).toList();
-    }
-
-    private boolean isAlive(Instance instance) {
         Node started = Objects.requireNonNull(node);
-        return Liveness.isAlive(
-                Liveness.status(started.view().roster(), instance.owner()),
-                started.config().hierarchical(),
-                remoteAgents.isAlive(instance));
+        View view = started.view();
+        boolean hierarchical = started.config().hierarchical();
+        List<Instance> live = new ArrayList<>();
+        for (Published published : allInstances(service)) {
+            if (isAlive(published, view, hierarchical)) {
+                live.add(published.instance);
+            }
+        }
+        return live;
     }
 
-    private synchronized List<Instance> allInstances(String service) {
-        return new ArrayList<>(byService.getOrDefault(service, Map.of()).values());
+    private synchronized List<Published> allInstances(String service) {
+        refresh();
+        List<Published> all = new ArrayList<>();
+        byService.getOrDefault(service, Map.of()).values().forEach(all::addAll);
+        return all;
     }
 
+    private boolean isAlive(Published published, View view, boolean hierarchical) {
+        Member owner = view.roster().find(published.entry.owner());
+        boolean everywhere = published.entry.scope() == Scope.SWARM;
+        if (owner == null || owner.status() == Status.LEFT) { // in a tree it may have moved to another group
+            return everywhere && remotelyAlive.test(view, published.entry);
+        }
+        return owner.status().live() && (hierarchical ? published.newest : everywhere);
+    }
+
+    /** Returns an agent's instances, whether or not it is alive. */
     List<Instance> instancesAt(long agent) {
-        return instances
-                .items()
-                .filter(item -> item.owner() == agent)
-                .map(Item::value)
+        return decode(facts().get(agent)).stream()
+                .filter(Published::newest)
+                .map(Published::instance)
                 .toList();
-    }
-
-    /** Returns the newest service version of each agent that has services. */
-    Map<Long, Long> newestVersions() {
-        return instances.items().collect(Collectors.toMap(Item::owner, Item::version, Math::max));
-    }
-
-    RemoteAgents remoteAgents() {
-        return remoteAgents;
     }
 
     /** Returns the load and latency that an agent has published, or null. */
     public synchronized @Nullable AgentCondition condition(long agent) {
+        refresh();
         return conditions.get(agent);
     }
 
     /** Returns the tags that an agent has published. */
     public synchronized Tags tags(long agent) {
+        refresh();
         return Objects.requireNonNullElse(tags.get(agent), Tags.NONE);
     }
 
-    /** Returns a counter that increases whenever a service, a tag or a member changes. */
+    /** Returns a counter that increases whenever a fact or a member changes. */
     public long changes() {
         return changes;
     }
 
-    /** Adds a listener that runs on the agent's event loop after each change. */
+    /** Adds a listener that runs on the agent's event loop after each change. It must not block. */
     public void addListener(Runnable listener) {
         listeners.add(listener);
     }

@@ -6,16 +6,16 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.MachineLoad;
 import io.murmur.sidecar.node.NetworkWatch.RoundTrip;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.publish.Publisher;
+import io.murmur.sidecar.publish.FactPublisher;
 
 /** Publishes the host's load and the agent's round-trip latency, if {@code agent.load} is set. */
 public final class LoadReport {
     private final Node node;
-    private final Publisher publisher;
+    private final FactPublisher publisher;
 
     public LoadReport(Node node) {
         this.node = node;
-        this.publisher = new Publisher(node);
+        this.publisher = new FactPublisher(node);
     }
 
     /** Samples load and latency. The published values change only if one of them has moved by more than a step. */
@@ -28,7 +28,7 @@ public final class LoadReport {
         AgentCondition published = entry == null ? null : AgentCondition.read(entry);
         AgentCondition sample = AgentCondition.of(Math.max(0, MachineLoad.now()), latencyNanos());
         AgentCondition next = published == null || sample.differsFrom(published) ? sample : published;
-        var _ = publisher.publish(AgentCondition.NAME, Bytes.of(next.encode()), OwnLifetime.ofMetadata(node.config()));
+        var _ = publisher.publish(AgentCondition.NAME, Bytes.of(next.encode()));
     }
 
     /** Returns the median round-trip time of the recent exchanges. */

@@ -2,10 +2,11 @@ package io.murmur.sidecar.service;
 
 import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
+import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.publish.Publisher;
+import io.murmur.sidecar.publish.FactPublisher;
 import io.murmur.sidecar.service.RegistrationException.Reason;
 import io.murmur.sidecar.transport.Addresses;
 import java.lang.System.Logger;
@@ -31,14 +32,13 @@ final class LocalServices implements AutoCloseable {
     private static final long FIRST_CHECK_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     private static final CheckResult UNCHECKED = CheckResult.unhealthy("not checked yet");
-    private static final CheckResult LEFT = CheckResult.unhealthy("the agent has left");
 
     private final Node node;
-    private final Publisher publisher;
+    private final FactPublisher publisher;
     private final Map<String, Registration> services = new LinkedHashMap<>();
     private @Nullable ScheduledThreadPoolExecutor timer;
 
-    LocalServices(Node node, Publisher publisher) {
+    LocalServices(Node node, FactPublisher publisher) {
         this.node = node;
         this.publisher = publisher;
     }
@@ -59,7 +59,7 @@ final class LocalServices implements AutoCloseable {
         }
 
         private String entryName() {
-            return Catalogue.entryName(spec.name(), spec.effectiveId());
+            return FactNames.service(spec.name(), spec.effectiveId());
         }
 
         private boolean isProbed() {
@@ -137,6 +137,9 @@ final class LocalServices implements AutoCloseable {
                 && registration.isSlow()) {
             registration.health = before.health; // registering again must not drop the service from lookups
             var _ = publish(registration, before.health);
+        }
+        if (before == null && registration.isProbed() && publisher.current(registration.entryName()) != null) {
+            onResult(registration, UNCHECKED); // the verdict of an earlier run says nothing about the present
         }
         startChecks(registration);
         return registration;
@@ -249,9 +252,7 @@ final class LocalServices implements AutoCloseable {
                 registration.defaultAddress,
                 result,
                 0);
-        return publisher
-                .publish(registration.entryName(), instance.encode(), OwnLifetime.ofService(node.config()))
-                .whenComplete(registration::complete);
+        return publisher.publish(registration.entryName(), instance.encode()).whenComplete(registration::complete);
     }
 
     /** Records an application's heartbeat. Returns false if there is no such service with a TTL check. */
@@ -273,24 +274,6 @@ final class LocalServices implements AutoCloseable {
         registration.cancelChecks();
         registration.published.complete(null);
         return publisher.withdraw(registration.entryName());
-    }
-
-    /** Publishes all services as unhealthy because the agent is leaving. Waits up to a second for the writes. */
-    void leave() {
-        List<CompletableFuture<@Nullable Outcome>> writes;
-        synchronized (this) {
-            services.values().forEach(Registration::cancelChecks);
-            writes = services.values().stream()
-                    .filter(registration -> registration.health != null && registration.health.healthy())
-                    .map(registration -> publish(registration, LEFT))
-                    .toList();
-            services.clear(); // a check in progress must not bring its service back
-        }
-        CompletableFuture.allOf(writes.toArray(new CompletableFuture<?>[0]))
-                .exceptionally(rejected -> null)
-                .orTimeout(1, TimeUnit.SECONDS)
-                .exceptionally(late -> null)
-                .join();
     }
 
     /** Returns whether a service comes from the configuration file, and so cannot be changed through the API. */

@@ -6,11 +6,12 @@ import io.murmur.config.IpLiteral;
 import io.murmur.config.ServiceSpec;
 import io.murmur.config.Tags;
 import io.murmur.hierarchical.facts.EntryFields;
+import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.publish.Publisher;
+import io.murmur.sidecar.publish.FactPublisher;
 import io.murmur.sidecar.service.RegistrationException.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /** This agent's own services and tags, from its configuration and from applications. Thread-safe. */
 public final class Registrations implements Feature {
-    /** A sweep scans the whole catalogue, so it does not run on every tick. */
-    private static final int SWEEP_TICKS = 5;
-
     private final Node node;
     private final Catalogue catalogue;
-    private final Publisher publisher;
+    private final FactPublisher publisher;
     private final LocalServices local;
 
     private @Nullable Config applied;
     private Tags tags = Tags.NONE;
-    private long ticks;
 
     /**
      * Creates the feature for a started agent.
@@ -41,7 +38,7 @@ public final class Registrations implements Feature {
     public Registrations(Node node, Catalogue catalogue) {
         this.node = node;
         this.catalogue = catalogue;
-        this.publisher = new Publisher(node);
+        this.publisher = new FactPublisher(node);
         this.local = new LocalServices(node, publisher);
 
         catalogue.start(node);
@@ -95,11 +92,8 @@ public final class Registrations implements Feature {
         Tags next = change.apply(tags);
         tags = next;
         return next.isEmpty()
-                ? publisher.withdraw(Catalogue.TAGS)
-                : publisher.publish(
-                        Catalogue.TAGS,
-                        new EntryFields(Map.of(), next.values()).encode(),
-                        OwnLifetime.ofMetadata(node.config()));
+                ? publisher.withdraw(FactNames.TAGS)
+                : publisher.publish(FactNames.TAGS, new EntryFields(Map.of(), next.values()).encode());
     }
 
     /** Returns this agent's current tags. */
@@ -107,7 +101,7 @@ public final class Registrations implements Feature {
         return tags;
     }
 
-    /** Applies configuration changes, retries and renews entries, and tracks the liveness of other groups' agents. */
+    /** Applies configuration changes, and retries rejected writes. */
     @Override
     public void tick() {
         Config now = node.config();
@@ -116,21 +110,7 @@ public final class Registrations implements Feature {
             applied = now;
         }
         publisher.reconcile();
-        if (ticks++ % SWEEP_TICKS == 0) {
-            catalogue.sweep(() -> node.view().state());
-        }
-        if (now.hierarchical()) {
-            // Ticks serve as seconds, so neither a wrong clock nor a pause of this agent times out the others.
-            catalogue.remoteAgents().tick(ticks, catalogue.newestVersions(), node, publisher);
-        }
-    }
-
-    /** In a tree only the agent's own group sees it leave, so it marks its services unhealthy for the others. */
-    @Override
-    public void leave() {
-        if (node.config().hierarchical()) {
-            local.leave();
-        }
+        var _ = catalogue.facts(); // notices expired entries, and releases the previous state
     }
 
     private void applyConfig(@Nullable Config before, Config now) {
@@ -155,7 +135,7 @@ public final class Registrations implements Feature {
                 local.restore(last);
             } else if (!labels.contains(last.spec().label())) {
                 var _ = publisher.withdraw(
-                        Catalogue.entryName(last.spec().name(), last.spec().effectiveId()));
+                        FactNames.service(last.spec().name(), last.spec().effectiveId()));
             }
         }
     }

@@ -166,7 +166,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case CLOCK -> AgentTrouble.CLOCK;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY -> AgentTrouble.MEMORY;
-            case KEY -> AgentTrouble.KEY;
+            case KEY, KEYRING -> AgentTrouble.KEY;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case QUORUM -> AgentTrouble.QUORUM;

@@ -1,11 +1,13 @@
 package io.murmur.sidecar.admin;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.admin.OperationException.Reason;
+import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.NodeSwarm;
 import io.murmur.sidecar.run.Sidecar;
@@ -56,7 +58,11 @@ class KeyRotationIT {
     }
 
     private static List<Integer> numbers(Sidecar agent) {
-        return agent.operations().keys().holders().getFirst().numbers();
+        return agent.operations().keys().ring().keyIds();
+    }
+
+    private static List<SwarmKeys.Holder> holders(KeyRotation keys) {
+        return assertDoesNotThrow(() -> keys.swarm().group());
     }
 
     /** Waits until every agent reports these keys for every agent. */
@@ -65,7 +71,7 @@ class KeyRotationIT {
         await(
                 "all have " + wanted,
                 () -> swarm.agents().stream()
-                        .flatMap(agent -> agent.operations().keys().holders().stream())
+                        .flatMap(agent -> holders(agent.operations().keys()).stream())
                         .allMatch(holder -> holder.numbers().equals(wanted)));
     }
 
@@ -171,15 +177,17 @@ class KeyRotationIT {
             OperationException cut = assertThrows(OperationException.class, () -> keys.use(next));
             assertEquals(Reason.CUT, cut.reason());
             assertTrue(String.valueOf(cut.getMessage()).contains("agent-1"), cut.getMessage());
+            assertTrue(other.node().troubles().reason(Trouble.KEYRING).contains("cannot save"));
             Files.copy(swarm.file(0), swarm.file(1));
             assertEquals(
                     List.of("security.keyFile"),
                     other.operations().reload().run().applied());
             await(
                     "it has published the new key",
-                    () -> keys.holders().getLast().numbers().contains(next));
+                    () -> holders(keys).getLast().numbers().contains(next));
             keys.use(next);
             assertEquals(next, numbers(other).getFirst());
+            assertEquals("", other.node().troubles().reason(Trouble.KEYRING));
         }
     }
 

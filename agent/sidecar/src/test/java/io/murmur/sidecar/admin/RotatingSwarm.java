@@ -24,13 +24,20 @@ final class RotatingSwarm implements AutoCloseable {
     private static final String SWARM = Config.DEFAULT.swarm().id();
 
     private final Path directory;
+    private final String settings;
     private final String key = Keyring.generate(new SecureRandom());
     private final List<Sidecar> agents = new ArrayList<>();
     /** The members that any agent suspected or declared dead. */
     private final Queue<String> suspected = new ConcurrentLinkedQueue<>();
 
     RotatingSwarm(Path directory) {
+        // long probe timeouts, so that a busy machine is not mistaken for a key mismatch
+        this(directory, "membership: {probeInterval: 6s, probeTimeout: 3s}");
+    }
+
+    RotatingSwarm(Path directory, String settings) {
         this.directory = directory;
+        this.settings = settings;
     }
 
     /** Reads an agent's keys from its file. */
@@ -68,12 +75,11 @@ final class RotatingSwarm implements AutoCloseable {
         String seed = agents.isEmpty()
                 ? ""
                 : "\"127.0.0.1:" + agents.getFirst().node().self().address().port() + '"';
-        // long probe timeouts, so that a busy machine is not mistaken for a key mismatch
         String yaml = """
                 agent: {name: agent-%d, bind: "127.0.0.1:0", join: [%s]}
                 api: {bind: "127.0.0.1:0", writeWait: 30s}
-                membership: {probeInterval: 6s, probeTimeout: 3s}
-                """.formatted(number, seed);
+                %s
+                """.formatted(number, seed, settings);
         Config config = ConfigReader.read("rotating.yaml", yaml, Map.of());
         FileSource source = new FileSource(config, new KeyFile(file));
         Sidecar started =

@@ -1,14 +1,10 @@
 package io.murmur.sidecar.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ServiceSpec;
-import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
@@ -21,11 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** An agent's own entries are renewed while it lives, and removed once it is gone. */
+/** In a flat swarm, an agent's own entries are removed once it is gone. */
 @Timeout(90)
 class OwnEntryExpiryIT {
-    private static final Services.Search ANY = new Services.Search(List.of(), true, false, 10);
-
     private final TestSwarm swarm = new TestSwarm();
 
     @AfterEach
@@ -34,14 +28,12 @@ class OwnEntryExpiryIT {
     }
 
     /** Starts an agent whose tombstone retention is seconds, so that TTLs are short. */
-    private Sidecar start(String topology) {
+    private Sidecar start() {
         return swarm.start("""
-                swarm: {topology: %s}
                 agent: {tags: {role: db}}
                 gossip: {driftMax: 1s, tombstone: 8s, interval: 50ms, quietIntervalMax: 500ms}
                 membership: {probeInterval: 100ms, probeTimeout: 50ms, awarenessMax: 1, suspicionFactorMax: 2}
-                tree: {groupMax: 4, groupMin: 2, report: 200ms, vanished: 1s, orphan: 2s}
-                """.formatted(topology));
+                """);
     }
 
     private static List<Entry> entries(Sidecar at, long owner) {
@@ -61,12 +53,12 @@ class OwnEntryExpiryIT {
 
     @Test
     void removesTheEntriesOfAnAgentThatLeftAndDeliversItsEventOnce() throws Exception {
-        Sidecar ada = start("flat");
-        start("flat"); // an isolated agent deletes nothing
+        Sidecar ada = start();
+        start(); // an isolated agent deletes nothing
         try (Events events = Requests.to(ada).events("/v1/events", null)) {
             assertEquals("ready", events.next().name());
             Services services = ada.services();
-            Sidecar ben = start("flat");
+            Sidecar ben = start();
             long id = ben.node().self().id();
             send(ben, "first");
             assertTrue(events.next().data().contains("first"));
@@ -79,22 +71,5 @@ class OwnEntryExpiryIT {
             send(ada, "second");
             assertTrue(events.next().data().contains("second"));
         }
-    }
-
-    @Test
-    void renewsAServiceInATreeBeforeItExpires() throws Exception {
-        Sidecar ada = start("hierarchical");
-        Services services = ada.services();
-        Entry first = assertInstanceOf(
-                        Outcome.Written.class,
-                        ada.registrations()
-                                .register(ServiceSpec.read("web", "{port: 80}"))
-                                .join())
-                .entry();
-        long endMillis = ada.node().view().ends().expiryMillis(first);
-
-        Eventually.until(() -> services.find("web", ANY).getFirst().version() > first.version());
-
-        assertTrue(Version.millis(services.find("web", ANY).getFirst().version()) < endMillis);
     }
 }

@@ -1,16 +1,20 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.sidecar.admin.OperationDocuments.KeyHolderDocument;
+import io.murmur.sidecar.admin.OperationDocuments.KeySetDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Lists the swarm's encryption keys. Its subcommands are the three steps of a key rotation. */
@@ -18,29 +22,48 @@ import picocli.CommandLine.Parameters;
         name = "keys",
         description = {
             "List or rotate the keys that encrypt the swarm's traffic.",
-            "Without a command, lists the numbers of each agent's keys. An agent encrypts with its first key, the primary, and decrypts with any of them."
+            "Without a command, lists the numbers of each agent's keys. An agent encrypts with its first key, the primary, and decrypts with any of them. For a large tree, counts the agents that have the same keys instead."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur keys add", "  murmur keys use 3c4d", "  murmur keys remove 1a2b"},
         subcommands = {KeysCommand.Add.class, KeysCommand.Use.class, KeysCommand.Remove.class})
 public final class KeysCommand extends ApiCommand {
+    @Mixin
+    private final GatherOptions options = new GatherOptions();
+
     @Override
     public Integer call() {
-        show(client().get("/v1/keys"), KeysDocument.class, KeysCommand::print);
+        warnIfPartial(show(options.get(client(), "/v1/keys"), KeysDocument.class, KeysCommand::print)
+                .coverage());
         return 0;
     }
 
+    private static String text(List<String> keys) {
+        return keys.isEmpty() ? "unknown" : String.join(" ", keys);
+    }
+
+    /** Prints each agent, or a summary if they do not fit into one page. */
     private static void print(KeysDocument keys, PrintWriter out) {
+        if (keys.next() != null && keys.sets() != null) {
+            Table summary = new Table("KEYS", "LIVE AGENTS", "EXAMPLE");
+            keys.sets().forEach(set -> summary.row(text(set.keys()), Integer.toString(set.agents()), set.example()));
+            summary.print(out);
+            return;
+        }
         Table table = new Table("NAME", "ID", "STATUS", "KEYS");
         for (KeyHolderDocument agent : keys.agents()) {
-            String numbers = agent.keys().isEmpty() ? "unknown" : String.join(" ", agent.keys());
-            table.row(agent.name(), agent.id(), agent.status(), numbers);
+            table.row(agent.name(), agent.id(), agent.status(), text(agent.keys()));
         }
         table.print(out);
     }
 
     /** One step of a rotation. It succeeds once every live agent has applied it. */
     abstract static class Step extends ApiCommand {
+        /** A step waits for all agents, and takes several gathers. */
+        static final Duration WAIT = Duration.ofSeconds(15);
+
+        private static final int NAMES_MAX = 20;
+
         /** Sends the request and returns the response. */
         abstract String send();
 
@@ -52,15 +75,36 @@ public final class KeysCommand extends ApiCommand {
         @Override
         public final Integer call() {
             KeysDocument keys = show(send(), KeysDocument.class, this::report);
-            return pending(keys, false).isEmpty() ? 0 : Failure.NEGATIVE;
+            warnIfPartial(keys.coverage());
+            return pendingLive(keys).isEmpty() && !isPartial(keys) ? 0 : Failure.NEGATIVE;
+        }
+
+        private static boolean isPartial(KeysDocument keys) {
+            return keys.coverage() != null && keys.coverage().partial();
+        }
+
+        /** Names some of the live agents that have not applied the step, and counts the rest. */
+        private String pendingLive(KeysDocument keys) {
+            List<String> named = pending(keys, false);
+            List<String> shown = named.subList(0, Math.min(named.size(), NAMES_MAX));
+            int counted = Objects.requireNonNullElse(keys.sets(), List.<KeySetDocument>of()).stream()
+                    .filter(set -> !isApplied(set.keys(), String.valueOf(keys.key())))
+                    .mapToInt(KeySetDocument::agents)
+                    .sum();
+            int more = shown.isEmpty() ? 0 : Math.max(counted, named.size()) - shown.size();
+            return String.join(", ", shown) + (more > 0 ? " and " + more + " more" : "");
         }
 
         private void report(KeysDocument keys, PrintWriter out) {
-            List<String> live = pending(keys, false);
-            out.println(
-                    live.isEmpty()
-                            ? successMessage(String.valueOf(keys.key()))
-                            : "still pending at " + String.join(", ", live) + "; see `murmur keys`");
+            String live = pendingLive(keys);
+            if (!live.isEmpty()) {
+                out.println("still pending at " + live + "; see `murmur keys`");
+            } else if (isPartial(keys)) {
+                out.println(
+                        "the change of the key " + keys.key() + " is not confirmed by all groups; see `murmur keys`");
+            } else {
+                out.println(successMessage(String.valueOf(keys.key())));
+            }
             List<String> dead = pending(keys, true);
             if (!dead.isEmpty()) {
                 out.println("not applied at dead agents: " + String.join(", ", dead)
@@ -94,8 +138,8 @@ public final class KeysCommand extends ApiCommand {
         @Override
         String send() {
             return key == null
-                    ? client().post("/v1/keys", new byte[0])
-                    : client().put("/v1/keys/" + Client.escaped(key), new byte[0], Map.of());
+                    ? client().post("/v1/keys", new byte[0], WAIT)
+                    : client().put("/v1/keys/" + Client.escaped(key), new byte[0], WAIT);
         }
 
         @Override
@@ -105,8 +149,8 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String successMessage(String added) {
-            return "all members that this agent sees have the key " + added
-                    + "; make it the primary with `murmur keys use " + added + "`";
+            return "all live agents have the key " + added + "; make it the primary with `murmur keys use " + added
+                    + "`";
         }
     }
 
@@ -122,7 +166,7 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String send() {
-            return client().put("/v1/keys/" + Client.escaped(key) + "/use", new byte[0], Map.of());
+            return client().put("/v1/keys/" + Client.escaped(key) + "/use", new byte[0], WAIT);
         }
 
         @Override
@@ -132,8 +176,7 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String successMessage(String primary) {
-            return "all members that this agent sees encrypt with the key " + primary
-                    + "; remove the old one with `murmur keys remove`";
+            return "all live agents encrypt with the key " + primary + "; remove the old one with `murmur keys remove`";
         }
     }
 
@@ -149,7 +192,7 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String send() {
-            return client().delete("/v1/keys/" + Client.escaped(key), Map.of());
+            return client().delete("/v1/keys/" + Client.escaped(key), WAIT);
         }
 
         @Override
@@ -159,7 +202,7 @@ public final class KeysCommand extends ApiCommand {
 
         @Override
         String successMessage(String removed) {
-            return "all members that this agent sees have removed the key " + removed;
+            return "all live agents have removed the key " + removed;
         }
     }
 }

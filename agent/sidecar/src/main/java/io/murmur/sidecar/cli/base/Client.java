@@ -124,6 +124,10 @@ public final class Client {
         return text(requireSuccess(send("DELETE", path, null, headers, TIMEOUT)));
     }
 
+    public String delete(String path, Duration wait) {
+        return text(requireSuccess(send("DELETE", path, null, Map.of(), TIMEOUT.plus(wait))));
+    }
+
     /** Opens a stream without a read timeout. The caller must close it. */
     public InputStream stream(String path, String lastId) {
         return stream(path, lastId, Duration.ZERO);

@@ -72,9 +72,7 @@ class ReloadIT {
         configure("ada", "info", "");
         try (Console console = Console.install(new PrintWriter(log), Config.DEFAULT.log());
                 Sidecar ada = start("ada", console)) {
-            assertTrue(CommandRun.at(ada, "keys", "add")
-                    .expect(0)
-                    .startsWith("all members that this agent sees have the key "));
+            assertTrue(CommandRun.at(ada, "keys", "add").expect(0).startsWith("all live agents have the key "));
             List<String> row = List.of(CommandRun.at(ada, "keys").expect(0).split("\\s+"));
             String old = row.get(row.size() - 2);
             String added = row.getLast();

@@ -1,4 +1,4 @@
-package io.murmur.sidecar.publish;
+package io.murmur.sidecar.legacy;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.roster.Status;
-import io.murmur.sidecar.publish.Liveness.Renewal;
-import io.murmur.sidecar.publish.Liveness.Report;
+import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.legacy.Liveness.Renewal;
+import io.murmur.sidecar.legacy.Liveness.Report;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -147,12 +148,15 @@ class LivenessTest {
     }
 
     @Test
-    void theRosterDecidesUnlessTheAgentIsInAnotherGroup() {
-        assertTrue(Liveness.isAlive(Status.SUSPECT, true, false));
-        assertFalse(Liveness.isAlive(Status.DEAD, true, true));
-        assertFalse(Liveness.isAlive(Status.LEFT, false, true));
-        assertTrue(Liveness.isAlive(Status.LEFT, true, true));
-        assertFalse(Liveness.isAlive(Status.LEFT, true, false));
+    void aNewObserverDoesNotReviveAnAgentWhoseLastHeartbeatIsOld() {
+        long latest = Version.of(100_000, 0);
+        long old = Version.of(50_000, 0);
+        assertTrue(observer.isOutdated(ADA, old, latest));
+
+        observer.tick(now, Map.of(ADA, old, BEN, Version.of(90_000, 0)));
+
+        assertTrue(observer.isOutdated(ADA, old, latest));
+        assertFalse(observer.isOutdated(BEN, old, latest), "a heartbeat renews only one of an agent's entries");
     }
 
     private void resize(int agents) {

@@ -1,8 +1,7 @@
-package io.murmur.sidecar.publish;
+package io.murmur.sidecar.legacy;
 
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Version;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owns no clock or thread, and is not thread-safe.
  */
-public final class Liveness {
+final class Liveness {
     /** The maximum number of members in one report. */
-    public static final int REPORTED_MAX = 500;
+    static final int REPORTED_MAX = 500;
 
     private static final int INTERVAL_SECONDS_MIN = 10;
     private static final int TIMEOUT_INTERVALS = 3;
@@ -39,13 +38,13 @@ public final class Liveness {
     private Set<Long> timedOut = Set.of();
 
     /** The members that an agent has published as dead, and the version of that entry. */
-    public record Report(long version, Set<Long> dead) {}
+    record Report(long version, Set<Long> dead) {}
 
     /** An agent's newest version, when it was first seen, and the longest heartbeat interval since. */
     private record Heartbeat(long version, long seenSeconds, int intervalSeconds) {}
 
     /** Which of its own entries an agent must write again. */
-    public enum Renewal {
+    enum Renewal {
         NONE,
         /** Any one, as a heartbeat. */
         ONE,
@@ -53,30 +52,27 @@ public final class Liveness {
         ALL
     }
 
-    /** Returns an agent's status in a roster. An agent that is not listed counts as {@code LEFT}. */
-    public static Status status(Roster roster, long agent) {
-        Member member = roster.find(agent);
-        return member == null ? Status.LEFT : member.status();
-    }
-
-    /**
-     * Returns whether the agent behind an entry is alive. The roster decides for members of this agent's group.
-     *
-     * @param status the agent's {@link #status}
-     * @param remotelyAlive the verdict for an agent of another group, from {@link #isAlive(long, long)} or an entry's TTL
-     */
-    public static boolean isAlive(Status status, boolean hierarchical, boolean remotelyAlive) {
-        // In a tree, a member also leaves its group when it moves to another.
-        return status.live() || (status == Status.LEFT && hierarchical && remotelyAlive);
-    }
-
     /** Returns whether an agent has not timed out, and no report of its death is newer than its entry's {@code version}. */
-    public boolean isAlive(long agent, long version) {
+    boolean isAlive(long agent, long version) {
         return !timedOut.contains(agent) && reportedAt.getOrDefault(agent, Long.MIN_VALUE) <= version;
     }
 
+    /**
+     * Returns whether an agent's last heartbeat is too old by its version alone. An agent that has just started would
+     * otherwise give a full timeout to agents that all others have timed out.
+     *
+     * @param version that of any of the agent's entries
+     * @param latest the highest version that the local agent has seen
+     */
+    boolean isOutdated(long agent, long version, long latest) {
+        Heartbeat last = heartbeats.get(agent);
+        long newest = last == null ? version : Math.max(version, last.version);
+        int interval = Math.max(intervalSeconds(heartbeats.size()), last == null ? 0 : last.intervalSeconds);
+        return (Version.millis(latest) - Version.millis(newest)) / 1_000 > (TIMEOUT_INTERVALS + 1L) * interval;
+    }
+
     /** Replaces an agent's report. Null withdraws it. */
-    public void onReport(long author, @Nullable Report report) {
+    void onReport(long author, @Nullable Report report) {
         reports.compute(author, (_, _) -> report);
         reportedAt.clear();
         for (Report known : reports.values()) {
@@ -91,7 +87,7 @@ public final class Liveness {
      * @param versions the newest version of each agent that has entries
      * @return whether the set of timed-out agents has changed
      */
-    public boolean tick(long nowSeconds, Map<Long, Long> versions) {
+    boolean tick(long nowSeconds, Map<Long, Long> versions) {
         Map<Long, Heartbeat> next = new HashMap<>();
         Set<Long> late = new HashSet<>();
         int interval = intervalSeconds(versions.size());
@@ -113,7 +109,7 @@ public final class Liveness {
     }
 
     /** Returns what an agent must write again to stay alive, as of the last tick. */
-    public Renewal renewal(long self, long nowSeconds) {
+    Renewal renewal(long self, long nowSeconds) {
         Heartbeat last = heartbeats.get(self);
         if (last == null) {
             return Renewal.NONE;
@@ -128,9 +124,9 @@ public final class Liveness {
      * Returns the members that an agent must report as dead, as of the last tick. Only a leader adds members. A former leader
      * keeps reporting a member until that is alive again, has written again, or has no entries left.
      *
-     * @param roster returns an agent's {@link #status}
+     * @param roster returns an agent's status; {@code LEFT} if it is not listed
      */
-    public Set<Long> report(long self, boolean leader, LongFunction<Status> roster) {
+    Set<Long> report(long self, boolean leader, LongFunction<Status> roster) {
         Report own = reports.get(self);
         if (!leader && own == null) {
             return Set.of();

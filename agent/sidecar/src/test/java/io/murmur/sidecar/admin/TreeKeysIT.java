@@ -1,0 +1,114 @@
+package io.murmur.sidecar.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.admin.OperationException.Reason;
+import io.murmur.sidecar.admin.SwarmKeys.Listing;
+import io.murmur.sidecar.admin.SwarmKeys.Tally;
+import io.murmur.sidecar.gather.GatherRequest;
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Key rotation in a tree of two groups. */
+@Timeout(120)
+class TreeKeysIT {
+    private static final int AGENTS = 6;
+
+    private final RotatingSwarm swarm;
+    private final KeyRotation keys;
+    /** The agents of other groups than that of {@link #keys}. */
+    private final List<Sidecar> others;
+
+    TreeKeysIT(@TempDir Path directory) throws Exception {
+        swarm = new RotatingSwarm(
+                directory, "swarm: {topology: hierarchical}\ntree: {groupMax: 4, groupMin: 2, report: 300ms}");
+        for (int i = 0; i < AGENTS; i++) {
+            swarm.start();
+        }
+        keys = swarm.agents().getFirst().operations().keys();
+        Eventually.until(() -> covers(AGENTS) && tally().coverage().groups() > 1);
+        long group = group(swarm.agents().getFirst());
+        others = swarm.agents().stream().filter(agent -> group(agent) != group).toList();
+    }
+
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    private static long group(Sidecar agent) {
+        return agent.node().gathers().group().join().group();
+    }
+
+    private Tally tally() throws OperationException {
+        return keys.swarm().tally(GatherRequest.SWARM);
+    }
+
+    private boolean covers(int agents) throws OperationException {
+        var coverage = tally().coverage();
+        return !coverage.partial() && coverage.agents() == agents;
+    }
+
+    private void rotate() throws OperationException {
+        int old = keys.ring().keyIds().getFirst();
+        int next = keys.add();
+        keys.use(next);
+        keys.remove(old);
+        swarm.agents().stream()
+                .filter(agent -> agent.node().running())
+                .forEach(agent -> assertEquals(
+                        List.of(next), agent.operations().keys().ring().keyIds()));
+    }
+
+    @Test
+    void eachStepWaitsForAllGroupsAndADepartedAgentBlocksNone() throws Exception {
+        rotate();
+        List<String> listed = new ArrayList<>();
+        long after = 0;
+        do {
+            Listing page = keys.swarm().list(GatherRequest.SWARM, after, 2);
+            page.holders().forEach(holder -> listed.add(holder.member().name()));
+            page.holders().forEach(holder -> assertEquals(keys.ring().keyIds(), holder.numbers()));
+            after = page.next();
+        } while (after != 0);
+        assertEquals(
+                swarm.agents().stream().map(agent -> agent.node().self().name()).toList(),
+                listed.stream().sorted().toList());
+
+        others.getLast().leave();
+        Eventually.until(() -> covers(AGENTS - 1));
+
+        rotate();
+    }
+
+    @Test
+    void refusesAStepThatWouldCutOffAnAgentOfAnotherGroupOrThatItCannotCheck() throws Exception {
+        Sidecar lagging = others.getLast();
+        Files.delete(swarm.file(swarm.agents().indexOf(lagging)));
+        int next = keys.add();
+
+        OperationException cut = assertThrows(OperationException.class, () -> keys.use(next));
+        assertEquals(Reason.CUT, cut.reason());
+        assertTrue(
+                String.valueOf(cut.getMessage()).contains(lagging.node().self().name()), cut.getMessage());
+        assertFalse(lagging.node().troubles().reason(Trouble.KEYRING).isEmpty());
+
+        others.forEach(agent -> agent.node().kill());
+
+        OperationException unknown = assertThrows(OperationException.class, () -> keys.use(next));
+        assertEquals(Reason.BUSY, unknown.reason());
+        assertTrue(String.valueOf(unknown.getMessage()).contains("partial"), unknown.getMessage());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.legacy;
+
+import org.jspecify.annotations.NullMarked;
