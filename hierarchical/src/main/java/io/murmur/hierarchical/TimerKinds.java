@@ -22,6 +22,8 @@ public final class TimerKinds {
 
     /** The retries and deadlines of gathers. */
     public static final int GATHER = Timer.EXTENSION + 22;
+    /** The refresh of the service index. */
+    public static final int INDEX = Timer.EXTENSION + 24;
 
     /** The timers of a switch from a flat swarm to a tree. */
     public static final int BRIDGE = Timer.EXTENSION + 29;

@@ -18,6 +18,7 @@
  * <li>{@code top}: the leader of the swarm, and lost groups.
  * <li>{@code facts}: the tags, services, load and keys that agents publish.
  * <li>{@code gather} and its subpackage: questions to every group.
+ * <li>{@code index}: lookups of services, and the subscriptions that keep them current.
  * <li>{@code values}: large values, replicas and expiring keys across groups.
  * <li>{@code agent}: the entry point, which dispatches an agent's inputs.
  * </ol>

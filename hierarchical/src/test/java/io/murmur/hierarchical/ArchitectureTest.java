@@ -35,6 +35,7 @@ class ArchitectureTest {
             "facts",
             "gather.query",
             "gather",
+            "index",
             "values",
             "agent");
 

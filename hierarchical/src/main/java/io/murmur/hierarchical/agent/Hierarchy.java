@@ -7,8 +7,6 @@ import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.facts.FactIndex;
 import io.murmur.hierarchical.facts.FactKeeper;
 import io.murmur.hierarchical.facts.Facts;
-import io.murmur.hierarchical.gather.Gather;
-import io.murmur.hierarchical.gather.GatherContext;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
@@ -16,10 +14,10 @@ import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.index.ServiceIndex;
 import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
-import io.murmur.hierarchical.report.SwarmCount;
 import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.Contact;
@@ -60,8 +58,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     private final FactIndex facts;
     private final FactKeeper keeper;
     private final @Nullable Decisions decisions;
-    /** Null while no gather involves this agent. */
-    private @Nullable Gather gather;
+    /** Null while no gather or lookup involves this agent. */
+    private @Nullable SwarmQueries queries;
     /** Null until a large value, a replica count or an expiring key involves this agent. */
     private @Nullable Values values;
     /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
@@ -127,21 +125,25 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
         return treeProtocol.counting().start();
     }
 
-    /** Starts a gather. Its result is emitted as {@link GatherEvent.Completed}, possibly before this call returns. */
+    /** Starts a gather. Its result is emitted as {@code GatherEvent.Completed}, possibly before this call returns. */
     public void gather(long nowNanos, long number, GatherQuery<?> query, long withinNanos) {
-        local.now(nowNanos);
-        Gather running = gather();
-        running.start(number, query, withinNanos);
-        running.advance();
-        local.schedule(0, Timer.token(TimerKinds.GATHER, 0)); // an input ends by running the queued claims
+        queries().gather(nowNanos, number, query, withinNanos);
     }
 
-    private Gather gather() {
-        if (gather == null) {
-            gather = new Gather(new GatherContext(
-                    local, settings, groups, facts, treeProtocol.summaries(), treeProtocol.directories()));
+    /** Looks a service up for some time, as {@link ServiceIndex#lookup} describes. */
+    public void lookup(long nowNanos, String service, long keepNanos) {
+        queries().lookup(nowNanos, service, keepNanos);
+    }
+
+    public ServiceIndex.Usage indexUsage() {
+        return queries == null ? ServiceIndex.Usage.NONE : queries.usage();
+    }
+
+    private SwarmQueries queries() {
+        if (queries == null) {
+            queries = new SwarmQueries(local, settings, groups, facts, treeProtocol);
         }
-        return gather;
+        return queries;
     }
 
     /** Returns the tags, services, load and keys in this agent's state. */
@@ -281,12 +283,13 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
         if (body.first() != Family.GATHER
+                && body.first() != Family.INDEX
                 && body.first() != Family.VALUES) { // requesters would evict the addresses of unit members
             groups.addresses().put(datagram.sender(), reply.to());
         }
         switch (body.first()) {
             case Family.ELECTION -> onElectionMessage(body, datagram.sender());
-            case Family.GATHER -> gather().receive(body, datagram.sender(), reply);
+            case Family.GATHER, Family.INDEX -> queries().receive(body, datagram.sender(), reply);
             case Family.VALUES -> links().receive(body, datagram.sender(), reply);
             case Family.SPREAD -> dissemination.receive(body, datagram, reply);
             case Family.TREE -> onTreeMessage(body, datagram, reply);
@@ -390,8 +393,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
             case TimerKinds.ANNOUNCEMENTS -> dissemination.announce(Timer.turn(token));
             case TimerKinds.BRIDGE -> bridged(flat -> flat.fire(Timer.turn(token)));
             case TimerKinds.TICK -> tick();
-            case TimerKinds.GATHER -> gather().fire();
-            case TimerKinds.VALUES -> links().fire(Timer.turn(token), gather());
+            case TimerKinds.GATHER, TimerKinds.INDEX -> queries().fire(kind);
+            case TimerKinds.VALUES -> links().fire(Timer.turn(token), queries().gather());
             case TimerKinds.ORDERS -> treeProtocol.flushOrders();
             case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
@@ -437,10 +440,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     @Override
     public void settle() {
         bridged(FlatBridge::settle);
-        if (gather != null) {
-            gather.advance();
-            gather = gather.isIdle() ? null : gather;
-        }
+        queries = queries != null && queries.settle() ? queries : null;
         if (decisions != null) {
             decisions.settle();
         }

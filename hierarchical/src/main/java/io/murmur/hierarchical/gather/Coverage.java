@@ -42,11 +42,11 @@ public record Coverage(int agents, int groups, int missingGroups, int missingAge
                 changing || other.changing);
     }
 
-    void write(RecordWriter to) {
+    public void write(RecordWriter to) {
         Fields.flag(to.u32(agents).u32(groups).u32(missingGroups).u32(missingAgents), changing);
     }
 
-    static Coverage read(RecordReader from) {
+    public static Coverage read(RecordReader from) {
         return new Coverage(
                 Fields.count(from), Fields.count(from), Fields.count(from), Fields.count(from), Fields.flag(from));
     }

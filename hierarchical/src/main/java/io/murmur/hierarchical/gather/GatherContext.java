@@ -33,7 +33,7 @@ public record GatherContext(
     }
 
     /** Returns what the agent knows to be wrong with its list of the members, or groups, at a level. */
-    Coverage gaps(int level) {
+    public Coverage gaps(int level) {
         LocalGroup membership = groups.at(level);
         boolean young = membership != null
                 && membership.isYoungerThan(

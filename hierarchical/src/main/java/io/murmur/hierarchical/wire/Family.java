@@ -18,6 +18,9 @@ public final class Family {
     /** Gathers: requests down the tree, and their merged answers. */
     public static final int GATHER = 5;
 
+    /** The service index: subscriptions to names and instances. */
+    public static final int INDEX = 6;
+
     /** Lost groups, seats and the term of the swarm: {@link TopMessage}. */
     public static final int TOP = 7;
 

@@ -9,6 +9,8 @@ public final class Queries {
     static final int TALLY = 3;
     static final int HOLDERS = 4;
     static final int FORGET = 5;
+    static final int INSTANCES = 6;
+    static final int SERVICES = 7;
 
     private Queries() {}
 
@@ -25,6 +27,8 @@ public final class Queries {
             case TALLY -> TallyQuery.readQuery(from);
             case HOLDERS -> new HolderQuery(from.hash(), from.u64());
             case FORGET -> new ForgetQuery(from.u64());
+            case INSTANCES -> InstanceQuery.readQuery(from);
+            case SERVICES -> new ServiceQuery(Fields.text(from), from.u16());
             default -> throw new IllegalArgumentException("unknown kind of query: " + code);
         };
     }

@@ -1,0 +1,91 @@
+package io.murmur.hierarchical.agent;
+
+import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.facts.FactIndex;
+import io.murmur.hierarchical.gather.Gather;
+import io.murmur.hierarchical.gather.GatherContext;
+import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.index.ServiceIndex;
+import io.murmur.hierarchical.legacy.LegacyDetector;
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.wire.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/** The components that ask other groups: gathers and the service index. Each exists only while it has work. */
+final class SwarmQueries {
+    private final GatherContext context;
+    private final LegacyDetector legacy;
+    private @Nullable Gather gather;
+    private @Nullable ServiceIndex index;
+
+    SwarmQueries(
+            AgentContext local, HierarchySettings settings, LocalGroups groups, FactIndex facts, TreeProtocol tree) {
+        this.context = new GatherContext(local, settings, groups, facts, tree.summaries(), tree.directories());
+        this.legacy = tree.legacy();
+    }
+
+    void gather(long nowNanos, long number, GatherQuery<?> query, long withinNanos) {
+        context.local().now(nowNanos);
+        gather().start(number, query, withinNanos);
+        gather().advance();
+        context.local().schedule(0, Timer.token(TimerKinds.GATHER, 0)); // an input ends by running the queued claims
+    }
+
+    void lookup(long nowNanos, String service, long keepNanos) {
+        context.local().now(nowNanos);
+        index().lookup(service, keepNanos);
+        index().advance();
+    }
+
+    ServiceIndex.Usage usage() {
+        return index == null ? ServiceIndex.Usage.NONE : index.usage();
+    }
+
+    void receive(Bytes body, long from, Reply reply) {
+        if (body.first() == Family.GATHER) {
+            gather().receive(body, from, reply);
+        } else {
+            index().receive(body, from, reply.to());
+        }
+    }
+
+    void fire(int kind) {
+        if (kind == TimerKinds.GATHER) {
+            gather().fire();
+        } else if (index != null) {
+            index.fire();
+        }
+    }
+
+    /** Sends what is due. Returns whether any work remains. */
+    boolean settle() {
+        if (gather != null) {
+            gather.advance();
+            gather = gather.isIdle() ? null : gather;
+        }
+        if (index != null) {
+            index.advance();
+            index = index.isIdle() ? null : index;
+        }
+        return gather != null || index != null;
+    }
+
+    Gather gather() {
+        if (gather == null) {
+            gather = new Gather(context);
+        }
+        return gather;
+    }
+
+    private ServiceIndex index() {
+        if (index == null) {
+            index = new ServiceIndex(context, () -> legacy.evidence() != null);
+        }
+        return index;
+    }
+}

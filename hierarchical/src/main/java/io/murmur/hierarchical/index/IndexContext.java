@@ -1,0 +1,148 @@
+package io.murmur.hierarchical.index;
+
+import io.murmur.hierarchical.gather.GatherContext;
+import io.murmur.hierarchical.group.LocalGroup;
+import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.SendLimiter;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The agent in which the index runs, and the messages that it is about to send. */
+final class IndexContext {
+    /** The messages for one receiver share datagrams of this size. */
+    private static final int BATCH_BYTES = 1_100;
+
+    private static final int EXTENSION_BYTES = 3;
+    /** The index leaves 1/n of the send limit to probes and reports. */
+    private static final int SPARED_DIVISOR = 4;
+
+    private final GatherContext agent;
+    private final List<Batch> batches = new ArrayList<>(0);
+    private final Map<Address, Batch> open = new LinkedHashMap<>(0);
+    private boolean retry;
+
+    private static final class Batch {
+        final Address to;
+        final List<Bytes> messages = new ArrayList<>(1);
+        int bytes;
+
+        Batch(Address to) {
+            this.to = to;
+        }
+    }
+
+    IndexContext(GatherContext agent) {
+        this.agent = agent;
+    }
+
+    GatherContext agent() {
+        return agent;
+    }
+
+    AgentContext local() {
+        return agent.local();
+    }
+
+    long nowNanos() {
+        return agent.local().nowNanos();
+    }
+
+    long intervalNanos() {
+        return agent.settings().intervalNanos();
+    }
+
+    /** Returns the duration of some report intervals. */
+    long reportsNanos(int reports) {
+        return reports * agent.settings().formation().reportNanos();
+    }
+
+    /** Returns the time between renewals of a subscription. */
+    long renewalNanos(Topic topic) {
+        return reportsNanos(topic.kind() == Topic.Kind.NAMES ? 10 : 3);
+    }
+
+    KnownTree tree() {
+        return agent.groups().tree();
+    }
+
+    /** Returns the id of this agent's group or unit at a level, or 0. */
+    long unit(int level) {
+        Descriptor unit = tree().unit(level);
+        return unit == null ? 0 : unit.group();
+    }
+
+    /** Returns the highest level up to which this agent is the leader, or -1. */
+    int led() {
+        int level = 0;
+        for (LocalGroup at = agent.groups().at(0);
+                at != null && at.leads() && at.group() == unit(level);
+                at = agent.groups().at(level)) {
+            level++;
+        }
+        return level - 1;
+    }
+
+    boolean publishes(Topic topic) {
+        return topic.level() <= led() && topic.unit() == unit(topic.level());
+    }
+
+    /** Returns the leader of the lowest group or unit that this agent does not lead, or null. */
+    @Nullable
+    Contact leader() {
+        int level = led() + 1;
+        LocalGroup membership = agent.groups().at(level);
+        Contact elected = membership == null ? null : membership.leader();
+        Descriptor unit = tree().unit(level);
+        return elected != null || unit == null ? elected : unit.node(0);
+    }
+
+    /** Queues a message. Returns false if the send limit has no room for it. */
+    boolean send(Address to, IndexMessage message) {
+        Bytes encoded = IndexCodec.write(message);
+        int bytes = encoded.length() + EXTENSION_BYTES;
+        Batch batch = open.get(to);
+        if (batch == null || batch.bytes + bytes > BATCH_BYTES) {
+            SendLimiter limiter = local().limiter();
+            if (batches.size() >= limiter.available() - limiter.regularMax() / SPARED_DIVISOR) {
+                retry = true;
+                return false;
+            }
+            batch = new Batch(to);
+            batches.add(batch);
+            open.put(to, batch);
+        }
+        batch.messages.add(encoded);
+        batch.bytes += bytes;
+        return true;
+    }
+
+    /** Requests a refresh within one interval. */
+    void retrySoon() {
+        retry = true;
+    }
+
+    /** Sends the queued messages. Returns whether a refresh was requested since the last call. */
+    boolean flush() {
+        for (Batch batch : batches) {
+            DatagramWriter datagram = local().open(batch.to, Scope.SWARM);
+            batch.messages.forEach(message -> datagram.write(new Message.Extension(message)));
+            local().send(batch.to, datagram);
+        }
+        batches.clear();
+        open.clear();
+        boolean requested = retry;
+        retry = false;
+        return requested;
+    }
+}

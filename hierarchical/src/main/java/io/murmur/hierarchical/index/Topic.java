@@ -1,0 +1,27 @@
+package io.murmur.hierarchical.index;
+
+import io.murmur.hierarchical.tree.Descriptor;
+
+/**
+ * What the leader of a group or unit publishes.
+ *
+ * @param unit the id of the group or unit
+ * @param service empty for {@link Kind#NAMES}
+ */
+record Topic(Kind kind, int level, long unit, String service) {
+    /** The order of the constants is part of the wire format. */
+    enum Kind {
+        /** The names of the services below the unit, for its parent. */
+        NAMES,
+        /** The instances of a service below the unit, for its parent. */
+        BELOW,
+        /** The instances of a service that are nearest to the unit, for its members. */
+        NEAREST
+    }
+
+    Topic {
+        if (level > Descriptor.LEVEL_MAX || service.isEmpty() != (kind == Kind.NAMES)) {
+            throw new IllegalArgumentException("invalid topic of level " + level);
+        }
+    }
+}
