@@ -96,6 +96,11 @@ final class AgentRequests {
         return document(request(path), TIMEOUT);
     }
 
+    /** Sends a GET that the agent may block for up to {@code wait}. */
+    JsonNode get(String path, Duration wait) {
+        return document(request(path), TIMEOUT.plus(wait));
+    }
+
     /** Sends a request and returns the raw response body. */
     byte[] bytes(HttpRequest.Builder request, Duration timeout) {
         HttpResponse<byte[]> response = send(request, timeout);

@@ -1,9 +1,7 @@
 package io.murmur.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -89,17 +87,28 @@ public final class MurmurClient {
         return SwarmWatch.open(requests, new LeaderStates(requests));
     }
 
-    /** Returns all members that the agent knows, including itself. */
+    /**
+     * Returns the members of the agent's group, including itself. A flat swarm is one group. This asks no other agent, so
+     * it is cheap to poll; {@link #findMembers} searches the whole swarm.
+     */
     public List<SwarmMember> members() {
-        List<SwarmMember> members = new ArrayList<>();
-        for (JsonNode member : requests.get("/v1/members").path("members")) {
-            members.add(SwarmMember.of(member));
+        try {
+            return SwarmMember.listOf(requests.get("/v1/members?group=true"));
+        } catch (MurmurException e) {
+            if (!e.kind().equals("bad-request")) {
+                throw e;
+            }
+            return SwarmMember.listOf(requests.get("/v1/members")); // release 0.2 knows only its group
         }
-        return members;
+    }
+
+    /** Returns a search for the members of the whole swarm. */
+    public MemberSearch findMembers() {
+        return new MemberSearch(requests, "", Duration.ZERO);
     }
 
     /**
-     * Watches the members. The first event is {@link MemberChange.Reset}; call {@link #members} when you receive it.
+     * Watches the members of the agent's group. The first event is {@link MemberChange.Reset}; call {@link #members} when you receive it.
      * After that, each change is delivered once, even across reconnects.
      */
     public SwarmWatch<MemberChange> watchMembers() {

@@ -27,6 +27,11 @@ public class MurmurException extends RuntimeException {
         return new MurmurException("interrupted", 0, "interrupted while waiting for the agent", cause);
     }
 
+    static MurmurException partial(SwarmCoverage coverage) {
+        String message = "the answer covers only " + coverage.agents() + " agents (" + coverage.reason() + ")";
+        return new MurmurException("partial", UNAVAILABLE, message, null);
+    }
+
     /**
      * Returns the kind of problem, such as {@code full}, as listed in the HTTP API reference. The client adds
      * {@code unreachable} if the agent did not respond, {@code interrupted} if the calling thread was interrupted, and

@@ -1,6 +1,10 @@
 package io.murmur.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A member of the swarm, as seen by the client's agent.
@@ -12,10 +16,41 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param status {@code alive}, {@code suspect}, {@code dead} or {@code left}
  * @param incarnation increases when the member restarts or refutes a suspicion
  * @param isSelf whether this is the client's agent
+ * @param tags its tags, by name; empty in a watch
+ * @param group the id of its group; empty in a flat swarm and in a watch
  */
 public record SwarmMember(
-        String id, String name, String zone, String address, String status, long incarnation, boolean isSelf) {
+        String id,
+        String name,
+        String zone,
+        String address,
+        String status,
+        long incarnation,
+        boolean isSelf,
+        Map<String, String> tags,
+        String group) {
+    /** Copies the tags. */
+    public SwarmMember {
+        tags = Map.copyOf(tags);
+    }
+
+    /** Creates a member without tags or a group. */
+    public SwarmMember(
+            String id, String name, String zone, String address, String status, long incarnation, boolean isSelf) {
+        this(id, name, zone, address, status, incarnation, isSelf, Map.of(), "");
+    }
+
+    static List<SwarmMember> listOf(JsonNode page) {
+        List<SwarmMember> members = new ArrayList<>();
+        page.path("members").forEach(member -> members.add(of(member)));
+        return members;
+    }
+
     static SwarmMember of(JsonNode document) {
+        Map<String, String> tags = new HashMap<>();
+        document.path("tags")
+                .properties()
+                .forEach(tag -> tags.put(tag.getKey(), tag.getValue().asText()));
         return new SwarmMember(
                 document.path("id").asText(),
                 document.path("name").asText(),
@@ -23,7 +58,9 @@ public record SwarmMember(
                 document.path("address").asText(),
                 document.path("status").asText(),
                 document.path("incarnation").asLong(),
-                document.path("self").asBoolean());
+                document.path("self").asBoolean(),
+                tags,
+                document.path("group").asText());
     }
 
     /** Returns whether the status is {@code alive} or {@code suspect}. */

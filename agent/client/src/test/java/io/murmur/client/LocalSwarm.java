@@ -1,5 +1,7 @@
 package io.murmur.client;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
@@ -10,24 +12,49 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 
 /** Real agents on loopback, each with its API. */
 final class LocalSwarm implements AutoCloseable {
     private final Keyring keyring = Keyring.of("client", List.of(Keyring.generate(new SecureRandom())));
     private final String topology;
+    private final String settings;
     private final List<Sidecar> agents = new ArrayList<>();
     private final List<Sidecar> stopped = new ArrayList<>();
 
-    private LocalSwarm(String topology) {
+    private LocalSwarm(String topology, String settings) {
+        this.settings = settings;
         this.topology = topology;
     }
 
     static LocalSwarm flat(int agents) throws Exception {
-        return new LocalSwarm("flat").with(agents);
+        return new LocalSwarm("flat", "").with(agents);
     }
 
     static LocalSwarm withLeader(int agents) throws Exception {
-        return new LocalSwarm("hierarchical").with(agents);
+        return new LocalSwarm("hierarchical", "").with(agents);
+    }
+
+    /** Starts a tree with groups of at most four, and waits until each agent can list all agents. */
+    static LocalSwarm tree(int agents) throws Exception {
+        LocalSwarm swarm = new LocalSwarm("hierarchical", "tree: {groupMax: 4, groupMin: 2, report: 500ms}");
+        while (swarm.agents.size() < agents) {
+            swarm.add(0);
+        }
+        for (int i = 0; i < agents; i++) {
+            while (!isInWholeTree(swarm.client(i), agents)) {
+                LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+                assertFalse(Thread.interrupted(), "timed out");
+            }
+        }
+        return swarm;
+    }
+
+    private static boolean isInWholeTree(MurmurClient client, int agents) {
+        SwarmCoverage coverage = client.findMembers().page(1).coverage();
+        return !coverage.isPartial()
+                && coverage.agents() == agents
+                && client.health().members() <= 4;
     }
 
     /** Starts agents, and waits until they know each other. */
@@ -58,7 +85,8 @@ final class LocalSwarm implements AutoCloseable {
                 agent: {name: agent-%d, bind: "127.0.0.1:0", join: [%s]}
                 api: {bind: "127.0.0.1:%d"}
                 swarm: {id: client, topology: %s}
-                """.formatted(agents.size(), seed, port, topology);
+                %s
+                """.formatted(agents.size(), seed, port, topology, settings);
         agents.add(Sidecar.start(ConfigReader.read("test", configuration, Map.of()), keyring, "test", List.of()));
     }
 

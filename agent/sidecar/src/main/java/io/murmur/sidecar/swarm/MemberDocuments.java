@@ -81,12 +81,7 @@ public final class MemberDocuments {
             int live,
             int total,
             @Nullable String next,
-            @Nullable CoverageDocument coverage) {
-        /** Creates a single page without coverage. */
-        public MembersDocument(List<MemberDocument> members, int live) {
-            this(members, live, members.size(), null, null);
-        }
-    }
+            @Nullable CoverageDocument coverage) {}
 
     /**
      * An overview of the swarm.

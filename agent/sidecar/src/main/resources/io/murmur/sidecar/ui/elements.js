@@ -78,8 +78,9 @@ export function quoted(word) {
 /** Shows the equivalent CLI command, with a copy button. */
 export function command(...words) {
   const api = location.origin === 'http://127.0.0.1:7947' ? [] : ['--api', location.origin];
-  const text = ['murmur', ...words, ...api].map(quoted).join(' ');
-  const code = make('code', {}, text);
+  const all = ['murmur', ...words, ...api].map(quoted);
+  const text = all.join(' ');
+  const code = make('code', {}, all.flatMap((word, i) => [i === 0 ? null : ' ', make('span', {}, word)]));
   const button = make('button', {type: 'button', 'aria-label': 'Copy: ' + text, click: () => copy(code, button)}, 'copy');
   return make('div', {class: 'command'}, code, button);
 }

@@ -13,7 +13,7 @@ export function fill(container, shown) {
   const status = make('p', {class: 'faint', role: 'status'});
   const fold = make('details', {}, make('summary', {}, 'Watch the events for this agent'), status,
     table('events', ['event', 'payload', 'sent by', 'arrived after'], rows));
-  container.append(fold, command('event'));
+  container.append(fold, command('event', '--watch'));
   const watch = new Watch('events', (name, event) => {
     status.textContent = rows.rows.length === 0 ? 'Waiting for the next event' : '';
     if (name === 'event') {

@@ -21,7 +21,7 @@ export function whenLed(listener) {
 }
 
 function node(agent) {
-  return agent.name ?? agent.id;
+  return agent.name ?? swarm.nameOf(agent.id);
 }
 
 function speakers(group) {
@@ -77,4 +77,5 @@ export function fill(container, shown) {
   }, error => shown(error.status !== 404 && leaderId !== null));
   swarm.on('watching', on => on ? watch.start() : watch.stop());
   swarm.on('members', () => leaderId === null || soon());
+  swarm.on('overview', soon); // nothing else reports a change in another group
 }

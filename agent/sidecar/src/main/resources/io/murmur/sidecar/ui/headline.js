@@ -9,6 +9,12 @@ const HEALTH_MILLIS = 5_000;
 const SHOW_MILLIS = 200;
 const NAMED_MAX = 5;
 const FORGET_MAX = 3;
+const PARTIAL_BECAUSE = {
+  missing: 'Some groups did not respond.',
+  changing: 'Groups are being formed or split.',
+  cut_off: 'The top of the tree did not respond in time.',
+  throttled: 'The swarm is answering too many requests.',
+};
 
 const headline = document.getElementById('headline');
 const list = document.getElementById('troubles');
@@ -39,29 +45,55 @@ function trouble(title, reason, remedy, ...commands) {
   return {title, reason, remedy, commands};
 }
 
+/** Counts the swarm, and lists some of its dead members. In a tree, the roster has only this agent's group. */
+function census() {
+  const all = [...swarm.members.values()];
+  if (swarm.overview !== null) {
+    const {coverage, dead, deadMembers, lostGroups} = swarm.overview;
+    return {live: coverage.agents, dead, listed: deadMembers, groups: coverage.groups, lost: lostGroups.length, partial: coverage.partial};
+  }
+  const listed = all.filter(member => member.status === 'dead');
+  const live = all.filter(member => member.status === 'alive' || member.status === 'suspect').length;
+  return {live, dead: listed.length, listed, groups: 1, lost: 0, partial: swarm.inTree};
+}
+
+/** Describes the lost groups, and why the count is partial. */
+function gaps() {
+  if (swarm.overview === null) {
+    return [];
+  }
+  const {lostGroups, coverage} = swarm.overview;
+  const lost = lostGroups.slice(0, FORGET_MAX).map(({group, sinceMillis, address}) => trouble('The group ' + group + ' is lost',
+    'It has been unreachable since ' + new Date(sinceMillis).toLocaleTimeString() + '.' + (address ? ' Its last leader was at ' + address + '.' : ''),
+    'Restart or reconnect its agents. Remove a group that will not return:', ['forget', '--group', group]));
+  return coverage.partial && (lost.length === 0 || coverage.reason !== 'missing')
+    ? [...lost, trouble('The count covers only part of the swarm', PARTIAL_BECAUSE[coverage.reason] ?? '', 'If this persists, diagnose it with:', ['doctor'])]
+    : lost;
+}
+
 /** Describes the dead members and the likely cause. */
-function dead(all, here) {
+function dead({dead: total, listed: all, live}) {
   if (all.length === 0) {
     return [];
   }
   const zones = new Set(all.map(member => member.zone));
-  const zone = zones.size === 1 && all[0].zone ? all[0].zone : '';
-  const rest = all.length > NAMED_MAX ? ', and ' + number(all.length - NAMED_MAX) + ' more' : '';
-  const [title, reason] = all.length === 1
+  const zone = zones.size === 1 && all.length === total && all[0].zone ? all[0].zone : '';
+  const rest = total > NAMED_MAX ? ', and ' + number(total - NAMED_MAX) + ' more' : '';
+  const [title, reason] = total === 1
     ? [shorten(all[0].name, 40) + ' is dead', 'It was at ' + all[0].address + (zone ? ', in ' + zone : '') + '.']
-    : [number(all.length) + ' members are dead' + (zone ? ', all of them in ' + zone : ''),
+    : [number(total) + ' members are dead' + (zone ? ', all of them in ' + zone : ''),
       all.slice(0, NAMED_MAX).map(member => shorten(member.name, 40) + ' at ' + member.address).join(', ') + rest];
-  return all.length > here
+  return total > live
     ? [trouble(title, reason, 'More than half of the members appear dead. This agent may be the one that is cut off:', ['doctor'])]
-    : [trouble(title, reason, 'Restart ' + (all.length === 1 ? 'it' : 'them')
+    : [trouble(title, reason, 'Restart ' + (total === 1 ? 'it' : 'them')
       + ' with the same data directory. Remove a member that will not return:',
     ...all.slice(0, FORGET_MAX).map(member => ['forget', handle(member)]))];
 }
 
-/** Returns the member's name if the CLI can use it, otherwise its id. */
+/** Returns the member's name if the CLI can use it and it is known to be unique, otherwise its id. */
 function handle(member) {
   const alike = [...swarm.members.values()].filter(other => other.name === member.name).length;
-  return alike === 1 && /^[\w.-]+$/.test(member.name) && !member.name.startsWith('-') ? member.name : member.id;
+  return alike === 1 && !swarm.inTree && /^[\w.-]+$/.test(member.name) && !member.name.startsWith('-') ? member.name : member.id;
 }
 
 function troubles() {
@@ -78,25 +110,27 @@ function troubles() {
     const [remedy, words] = REMEDIES[kind] ?? ['', ['health']];
     found.push(trouble('This agent has a problem: ' + kind, reason, remedy, words));
   }
-  const all = [...swarm.members.values()];
-  const gone = all.filter(member => member.status === 'dead');
-  return [...dead(gone, all.filter(member => member.status === 'alive').length), ...found, ...[...warnings.values()].flat()];
+  return [...dead(census()), ...gaps(), ...found, ...[...warnings.values()].flat()];
 }
 
 function sentence() {
   if (failure !== null) {
     return failure.status === 401 ? 'The agent requires a token' : 'The agent is not responding';
   }
-  const count = {alive: 0, suspect: 0, dead: 0, left: 0};
-  swarm.members.forEach(member => count[member.status]++);
-  const here = count.alive + count.suspect;
-  if (here === 0) {
+  const count = census();
+  if (count.live === 0) {
     return 'Connecting to the agent';
   }
-  const lost = count.dead === 0 ? '' : count.dead === 1 ? ', and 1 is dead' : ', and ' + count.dead + ' are dead';
-  const own = health === null || health.status === 'ok' && health.ready ? '' : '. This agent has a problem';
-  return here === 1 && count.dead === 0 ? 'This agent is alone in its swarm' + own
-    : plural(here, 'member') + (here === 1 ? ' is' : ' are') + ' alive' + lost + own;
+  const warning = [...warnings.values()].flat()[0];
+  const rest = (count.lost === 0 ? '' : '. ' + plural(count.lost, 'group') + (count.lost === 1 ? ' is' : ' are') + ' lost')
+    + (health === null || health.status === 'ok' && health.ready || count.lost > 0 ? '' : '. This agent has a problem')
+    + (warning ? '. ' + warning.title : '');
+  if (count.live === 1 && count.dead === 0 && !count.partial) {
+    return 'This agent is alone in its swarm' + rest;
+  }
+  return (count.partial ? 'At least ' : '') + plural(count.live, 'member') + (count.live === 1 ? ' is' : ' are') + ' alive'
+    + (count.groups > 1 ? ' in ' + plural(count.groups, 'group') : '')
+    + (count.dead === 0 ? '' : ', and ' + number(count.dead) + (count.dead === 1 ? ' is' : ' are') + ' dead') + rest;
 }
 
 function show() {
@@ -147,6 +181,7 @@ export function start() {
       }, SHOW_MILLIS);
     }
   });
+  swarm.on('overview', show);
   swarm.on('state', error => {
     failure = error;
     show();

@@ -1,5 +1,5 @@
-// The members of the swarm: a ring diagram and a searchable list.
-import {command, make, number, plural, rewrite, table} from './elements.js';
+// The members of the swarm or, in a tree, of this agent's group: a ring diagram and a searchable list.
+import {command, make, number, plural, rewrite, shorten, table} from './elements.js';
 import * as groups from './groups.js';
 import {Ring} from './ring.js';
 import * as swarm from './swarm.js';
@@ -9,6 +9,8 @@ export const title = 'Members';
 
 const LISTED_MAX = 50;
 const LIST_MILLIS = 500;
+/** Longer tags would push the other columns out of sight. The search still matches all of them. */
+const TAGS_LENGTH_MAX = 40;
 const COLUMNS = ['name', 'status', 'zone', 'tags', 'address', 'id'];
 const ORDER = {dead: 0, suspect: 1, alive: 2, left: 3};
 
@@ -29,9 +31,10 @@ export function fill(container, shown) {
   const filter = make('input', {type: 'search', id: 'member', placeholder: 'name, zone, tag, address or status', autocomplete: 'off', spellcheck: 'false'});
   const rows = make('tbody');
   const rest = make('p', {class: 'faint'});
+  const scope = make('p', {class: 'faint', hidden: true}, 'These are the members of this agent’s group. The command below lists the whole swarm.');
   const counts = Object.fromEntries(['alive', 'suspect', 'dead', 'left'].map(status => [status, make('b')]));
   container.append(
-    make('div', {class: 'ring'}, dots, lines), pointed,
+    scope, make('div', {class: 'ring'}, dots, lines), pointed,
     make('ul', {class: 'legend'}, ...Object.entries(counts).map(([status, count]) => make('li', {class: status}, count, ' ' + status)),
       make('li', {class: 'write'}, 'a write travelling from its author to this agent')),
     make('label', {for: 'member'}, 'Find members'), filter,
@@ -48,7 +51,7 @@ export function fill(container, shown) {
       || [member.name, member.zone, member.address, member.status, member.id, tags(member)].some(text => text.toLowerCase().includes(wanted)))
       .sort((one, other) => ORDER[one.status] - ORDER[other.status]);
     rewrite(rows, found.slice(0, LISTED_MAX).map(member => ({kind: member.status,
-      texts: [member.name + (member.self ? ' (this agent)' : ''), member.status, member.zone, tags(member), member.address, member.id]})),
+      texts: [member.name + (member.self ? ' (this agent)' : ''), member.status, member.zone, shorten(tags(member), TAGS_LENGTH_MAX), member.address, member.id]})),
     () => make('tr', {}, make('th', {scope: 'row'}), COLUMNS.slice(1).map(() => make('td'))));
     rest.textContent = found.length === 0 ? 'No member matches.'
       : found.length > LISTED_MAX ? 'and ' + number(found.length - LISTED_MAX) + ' more: type to filter' : '';
@@ -56,6 +59,7 @@ export function fill(container, shown) {
 
   function show() {
     waiting = false;
+    scope.hidden = !swarm.inTree;
     if (sorted === swarm.order) {
       order = order.map(member => swarm.members.get(member.id));
     } else {

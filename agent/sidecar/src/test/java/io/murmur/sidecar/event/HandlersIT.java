@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
+import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
@@ -69,6 +70,26 @@ class HandlersIT {
     private static String await(Path file, Predicate<String> wanted) throws IOException {
         Eventually.until(() -> Files.exists(file) && wanted.test(Files.readString(file)));
         return Files.readString(file);
+    }
+
+    private static void sendQuery(Node node, String payload, int timeoutMillis) {
+        EventRing.Slot turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
+        QueryHeader header = new QueryHeader(node.self().address(), payload.hashCode(), timeoutMillis, 1);
+        SwarmEvent query =
+                new SwarmEvent("drain", Bytes.of(payload.getBytes(StandardCharsets.UTF_8)), Audience.ALL, header);
+        node.put(turn.key().toArray(), query.encode(), Scope.SWARM).join();
+    }
+
+    @Test
+    void aHandlerDoesNotStartAfterItsQueryHasEnded() throws Exception {
+        Path log = directory.resolve("log");
+        Path handler = script("drain", "tee -a " + log + " | grep -q slow && sleep 3", "true");
+        Node node =
+                start("ada", "{on: query, name: drain, run: " + handler + "}").node();
+        sendQuery(node, "slow", 60_000);
+        sendQuery(node, "ended", 1);
+        sendQuery(node, "open", 60_000);
+        assertFalse(await(log, text -> text.contains("open")).contains("ended"));
     }
 
     @Test

@@ -88,6 +88,25 @@ class SwarmPageBrowserIT {
     }
 
     @Test
+    void inATreeTheHeadlineCountsTheSwarmAndShowsALostGroup() throws Exception {
+        try (TestSwarm swarm = new TestSwarm();
+                Chromium browser = new Chromium(directory)) {
+            Sidecar agent = swarm.startTree(9, "{}").getFirst();
+            List<List<Sidecar>> groups = swarm.groups();
+            browser.show(1100, 900, false);
+            browser.open("http://127.0.0.1:" + Requests.to(agent).address().getPort() + "/");
+            browser.await(HEADLINE + " === '9 members are alive in " + groups.size() + " groups'");
+            browser.await("document.getElementById('members').innerText.includes('of this agent’s group')");
+
+            groups.getLast().forEach(swarm::stop);
+            browser.await(HEADLINE + " === 'At least " + swarm.agents().size() + " members are alive in "
+                    + (groups.size() - 1) + " groups. 1 group is lost'");
+            browser.await("document.getElementById('troubles').textContent.includes('murmur forget --group')");
+            assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    @Test
     void drawsAThousandChangingMembersAndShowsTheRemedyForADeadOne() throws Exception {
         try (SyntheticSwarm swarm = new SyntheticSwarm(0, 1_000);
                 Chromium browser = new Chromium(directory)) {

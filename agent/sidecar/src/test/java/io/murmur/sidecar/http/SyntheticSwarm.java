@@ -14,6 +14,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
@@ -92,7 +93,7 @@ final class SyntheticSwarm implements AutoCloseable {
     private List<Route> routes() {
         return List.of(
                 Route.get("/v1/version", _ -> ApiResponse.json(200, version())),
-                Route.get("/v1/members", _ -> ApiResponse.json(200, members())),
+                Route.get("/v1/members", _ -> ApiResponse.json(200, members())).parameters(GatherParameters.GROUP),
                 Route.get("/v1/health/ready", _ -> ApiResponse.json(200, health())),
                 Route.get("/v1/entries", _ -> ApiResponse.json(200, new EntriesDocument(List.of(), null)))
                         .parameters(Parameter.LIMIT, Parameter.PREFIX),
@@ -126,7 +127,10 @@ final class SyntheticSwarm implements AutoCloseable {
                 members.stream()
                         .map(member -> MemberDocument.of(member, self()))
                         .toList(),
-                members.size());
+                members.size(),
+                members.size(),
+                null,
+                CoverageDocument.ofRoster(members.size(), false));
     }
 
     private HealthDocument health() {

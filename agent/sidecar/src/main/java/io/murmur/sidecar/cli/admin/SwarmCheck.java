@@ -5,6 +5,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.swarm.MemberDocuments.LegacyDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.SwarmDocument;
@@ -57,10 +58,21 @@ record SwarmCheck(VersionDocument agent, SwarmDocument swarm) {
                         + Instant.ofEpochSecond(lost.sinceMillis() / 1_000)
                         + (lost.address() == null ? "" : ", last led from " + lost.address())
                         + ". Restart or reconnect its agents, or run `murmur forget --group " + lost.group() + "`"));
-        if (ready && coverage.partial()) {
-            findings.add("partial: the swarm could not be examined as a whole: " + coverage.explanation());
+        if (ready && coverage.partial() && !isTransient()) {
+            findings.add(partial());
         }
         return findings;
+    }
+
+    /** Returns whether the answer is partial for a reason that ends by itself. */
+    private boolean isTransient() {
+        String reason = swarm.coverage().reason();
+        return "changing".equals(reason) || "throttled".equals(reason);
+    }
+
+    private String partial() {
+        return "partial: the swarm could not be examined as a whole: "
+                + swarm.coverage().explanation();
     }
 
     /** Describes the swarm, in a phrase that starts with the agent's name. */
@@ -75,16 +87,18 @@ record SwarmCheck(VersionDocument agent, SwarmDocument swarm) {
 
     /** Returns one line for each thing that the swarm waits for. These are not problems. */
     List<String> notes() {
-        return swarm.waitsFor().stream()
-                .map(legacy -> {
-                    String where = legacy.agent() == null
-                            ? "agent " + legacy.witness() + " is in contact with one"
-                            : legacy.agent() + " is one";
-                    return legacy.kind().equals("flat")
-                            ? "waiting for flat agents to restart as hierarchical (" + where + ")"
-                            : "waiting for agents of release 0.2 or older to be upgraded (" + where
-                                    + "); until then, every agent holds all services and tags";
-                })
-                .toList();
+        List<String> notes = new ArrayList<>(isTransient() ? List.of(partial()) : List.of());
+        swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
+        return notes;
+    }
+
+    private static String describe(LegacyDocument legacy) {
+        String where = legacy.agent() == null
+                ? "agent " + legacy.witness() + " is in contact with one"
+                : legacy.agent() + " is one";
+        return legacy.kind().equals("flat")
+                ? "waiting for flat agents to restart as hierarchical (" + where + ")"
+                : "waiting for agents of release 0.2 or older to be upgraded (" + where
+                        + "); until then, every agent holds all services and tags";
     }
 }
