@@ -80,6 +80,7 @@ public final class FlatBridge {
 
     public void start() {
         state.start();
+        groups.absences().hasFlatAgents(state.marker().isPresent());
     }
 
     /** Returns the evidence that flat agents remain, or null if there is none. */
@@ -197,6 +198,7 @@ public final class FlatBridge {
      */
     public void tick(@Nullable Startup startup) {
         state.marker().tick(witnessed(), Math.clamp(groups.tree().top(), 0, 1));
+        groups.absences().hasFlatAgents(state.marker().isPresent());
         if (flat == null) {
             tickOutsideSwitch();
             return;

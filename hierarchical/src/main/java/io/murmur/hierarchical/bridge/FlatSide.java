@@ -4,6 +4,7 @@ import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.legacy.Marker;
+import io.murmur.hierarchical.legacy.MarkerKey;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
@@ -31,10 +32,7 @@ public final class FlatSide {
     }
 
     public void start() {
-        Entry stored = Marker.stored(local, LegacyEvidence.Kind.FLAT);
-        if (stored != null) {
-            onEntryApplied(stored);
-        }
+        MarkerKey.restore(local, this::onEntryApplied);
     }
 
     /** Returns the evidence that a part of the swarm is a tree, or null if there is none. */
@@ -43,7 +41,7 @@ public final class FlatSide {
     }
 
     public void onEntryApplied(Entry entry) {
-        if (Marker.is(LegacyEvidence.Kind.FLAT, entry)) {
+        if (MarkerKey.FLAT.matches(entry)) {
             marker.update(entry);
             schedule(0);
         }

@@ -2,8 +2,6 @@ package io.murmur.hierarchical.gather;
 
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.group.LocalGroup;
-import io.murmur.hierarchical.legacy.LegacyEvidence;
-import io.murmur.hierarchical.legacy.Marker;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
 import org.jspecify.annotations.Nullable;
@@ -105,9 +103,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
     }
 
     private void complete() {
-        long reportNanos = context.settings().formation().reportNanos();
-        // flat agents count as one more group, which no gather reaches
-        int flat = Marker.isStored(context.local(), LegacyEvidence.Kind.FLAT, reportNanos) ? 1 : 0;
+        int flat = context.groups().absences().hasFlatAgents() ? 1 : 0; // one more group, which no gather reaches
         Coverage coverage = task.coverage().plus(Coverage.missing(flat + (failure == null ? 0 : 1)));
         Gathered.Outcome outcome =
                 failure != null ? failure : coverage.partial() ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE;

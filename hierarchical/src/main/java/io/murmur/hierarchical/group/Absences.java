@@ -21,11 +21,21 @@ public final class Absences {
     private final FormationSettings settings;
     private @Nullable LostGroups losses;
     private @Nullable Witness witness;
+    private boolean flatAgents;
 
     Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
         this.local = local;
         this.groups = groups;
         this.settings = settings;
+    }
+
+    /** Returns whether the swarm has flat agents besides the tree. */
+    public boolean hasFlatAgents() {
+        return flatAgents;
+    }
+
+    public void hasFlatAgents(boolean any) {
+        flatAgents = any;
     }
 
     /** Returns the replica of the swarm's lost groups, creating it if necessary. */

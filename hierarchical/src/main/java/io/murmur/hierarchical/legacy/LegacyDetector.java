@@ -69,14 +69,11 @@ public final class LegacyDetector {
 
     /** Restores the marker from the initial state. */
     public void start() {
-        Entry stored = Marker.stored(local, LegacyEvidence.Kind.OLD_RELEASE);
-        if (stored != null) {
-            findings().marker.update(stored);
-        }
+        MarkerKey.restore(local, this::onEntryApplied);
     }
 
     public void onEntryApplied(Entry entry) {
-        if (Marker.is(LegacyEvidence.Kind.OLD_RELEASE, entry)) {
+        if (MarkerKey.OLD_RELEASE.matches(entry)) {
             findings().marker.update(entry);
         }
     }

@@ -2,17 +2,12 @@ package io.murmur.hierarchical.legacy;
 
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
-import io.murmur.protocol.wire.Bytes;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The swarm-wide evidence of one kind of legacy agent: a tombstone under a fixed key, which witnesses keep renewing.
- * Agents of every release replicate a tombstone, hide it from readers and eventually collect it. Its owner is the
- * witness, and its version the time.
+ * The swarm-wide evidence of one kind of legacy agent: the latest tombstone with its {@link MarkerKey}, which witnesses
+ * keep renewing. Its owner is the witness, and its version the time.
  *
  * <p>Any number of agents may be witnesses, and one write is enough. The probability that a witness writes therefore
  * grows exponentially until it sees another's write (Nonnenmacher and Biersack 1999).
@@ -20,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class Marker {
     /** The age, in report intervals, at which every witness renews the marker. */
     private static final int RENEWAL_REPORTS = 30;
+    /** The last writer renews it earlier, so that few witnesses leave a tombstone. */
+    private static final int OWN_RENEWAL_REPORTS = 22;
     /** The age, in report intervals, at which the marker expires. The clock drift limit is added. */
     private static final int LIFETIME_REPORTS = 40;
     /** A level multiplies the number of possible witnesses by up to 2 to this power. */
@@ -28,8 +25,6 @@ public final class Marker {
     private static final int RAMP_BITS = 4;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    private static final Bytes OLD_RELEASE_KEY = key("old-release");
-    private static final Bytes FLAT_KEY = key("flat");
 
     private final AgentContext local;
     private final LegacyEvidence.Kind kind;
@@ -50,39 +45,20 @@ public final class Marker {
         this.reportMillis = Math.max(1, reportNanos / NANOS_PER_MILLI);
     }
 
-    private static Bytes key(String name) {
-        return Bytes.of(("\0\3murmur/" + name).getBytes(StandardCharsets.US_ASCII));
+    private MarkerKey key() {
+        return kind == LegacyEvidence.Kind.FLAT ? MarkerKey.FLAT : MarkerKey.OLD_RELEASE;
     }
 
-    private static Bytes key(LegacyEvidence.Kind kind) {
-        return kind == LegacyEvidence.Kind.FLAT ? FLAT_KEY : OLD_RELEASE_KEY;
-    }
-
-    /** Returns whether an entry is the marker of a kind. */
-    public static boolean is(LegacyEvidence.Kind kind, Entry entry) {
-        return entry.isTombstone()
-                && entry.scope() == Scope.SWARM
-                && entry.keyLength() == key(kind).length()
-                && Arrays.equals(entry.keyBytes(), key(kind).toArray());
-    }
-
-    /** Returns the marker of a kind in an agent's state, expired or not, or null. */
-    public static @Nullable Entry stored(AgentContext local, LegacyEvidence.Kind kind) {
-        Entry entry = local.state()
-                .get(Scope.SWARM.position(key(kind).toArray(), local.tools().hasher()));
-        return entry != null && entry.isTombstone() ? entry : null;
-    }
-
-    /** Returns whether an agent's state has a valid marker of a kind. */
-    public static boolean isStored(AgentContext local, LegacyEvidence.Kind kind, long reportNanos) {
-        Marker marker = new Marker(local, kind, reportNanos);
-        marker.latest = stored(local, kind);
-        return marker.isValid();
-    }
-
-    /** Records the latest marker. It is kept here because a short retention may collect it before it expires. */
+    /** Records a marker. The latest is kept here because a short retention may collect it before it expires. */
     public void update(Entry marker) {
-        latest = marker;
+        if (latest == null || marker.version() > latest.version() || !isPlausible(latest)) {
+            latest = marker;
+        }
+    }
+
+    /** Returns false for a version from a clock that has since been corrected. */
+    private boolean isPlausible(Entry marker) {
+        return local.clock().accepts(marker.version(), local.wallNanos());
     }
 
     /**
@@ -98,9 +74,10 @@ public final class Marker {
         if (agent != 0) {
             double exponent = unmarked > 0
                     ? RAMP_BITS * (unmarked - 1.0) - LEVEL_BITS * height
-                    : (double) ageMillis() / reportMillis - RENEWAL_REPORTS;
+                    : (double) ageMillis() / reportMillis
+                            - (writer() == local.id() ? OWN_RENEWAL_REPORTS : RENEWAL_REPORTS);
             if (local.random().nextDouble() < Math.scalb(1.0, (int) Math.floor(exponent))) {
-                local.write(key(kind), null);
+                key().write(local);
             }
         }
         if (announced != isPresent()) {
@@ -129,7 +106,9 @@ public final class Marker {
     }
 
     private boolean isValid() {
-        return ageMillis() < LIFETIME_REPORTS * reportMillis + local.clock().driftMillisMax();
+        return latest != null
+                && isPlausible(latest)
+                && ageMillis() < LIFETIME_REPORTS * reportMillis + local.clock().driftMillisMax();
     }
 
     private long ageMillis() {

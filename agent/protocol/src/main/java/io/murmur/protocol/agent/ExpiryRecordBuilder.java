@@ -6,14 +6,12 @@ import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Signer;
-import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
-import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 
@@ -79,7 +77,7 @@ final class ExpiryRecordBuilder {
 
     private Entry expiryRecord(Entry entry, Fields fields) {
         Hasher hasher = local.tools().hasher();
-        byte[] key = ExpiryRecord.key(self(hasher), entry.key());
+        byte[] key = ExpiryRecord.key(PublicKeyContent.writer(local), entry.key());
         byte[] keySeal = sealOfTombstone(entry.keyBytes(), fields.deletion(), entry.version(), entry.scope());
         while (true) {
             Origin origin = origin(entry.scope());
@@ -102,15 +100,7 @@ final class ExpiryRecordBuilder {
 
     /** Returns this agent's owned key for a name. */
     Bytes ownKey(Bytes name) {
-        return Bytes.of(OwnedName.of(List.of(self(local.tools().hasher())), name.toArray())
+        return Bytes.of(OwnedName.of(List.of(PublicKeyContent.writer(local)), name.toArray())
                 .key());
-    }
-
-    /** Returns this agent's identity as owned keys encode it. Without a key pair, only the id is set. */
-    private Writer self(Hasher hasher) {
-        Bytes key = local.content(PublicKeyContent.of(local.id()));
-        return key == null
-                ? new Writer(local.id(), 0)
-                : Writer.of(hasher.hash(Domain.IDENTITY, key.toArray(), 0, key.length()));
     }
 }

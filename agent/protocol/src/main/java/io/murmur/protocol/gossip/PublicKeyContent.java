@@ -1,8 +1,11 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Writer;
+import io.murmur.protocol.wire.Bytes;
 
 /**
  * Serves public keys through the large-value fetch protocol. Membership carries only ids, but an owned key needs its
@@ -27,5 +30,13 @@ public final class PublicKeyContent {
         return name.equals(of(name.prefix()))
                 && bytes.length == BYTES
                 && hasher.hash(Domain.IDENTITY, bytes, 0, bytes.length).prefix() == name.prefix();
+    }
+
+    /** Returns an agent's own identity as owned keys encode it. Without a key pair, only the id is set. */
+    public static Writer writer(AgentContext local) {
+        Bytes key = local.content(of(local.id()));
+        return key == null
+                ? new Writer(local.id(), 0)
+                : Writer.of(local.tools().hasher().hash(Domain.IDENTITY, key.toArray(), 0, key.length()));
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.sidecar.upgrade;
 
 import static io.murmur.sidecar.upgrade.MixedAgents.FLAT;
 import static io.murmur.sidecar.upgrade.MixedAgents.TREE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Path;
@@ -32,6 +33,10 @@ class EarlierReleaseIT {
             Eventually.until(() -> agents.current().values().stream()
                     .noneMatch(agent -> agent.node().view().legacy().isEmpty()));
             agents.awaitServices();
+
+            agents.api(1).put("/v1/entries/first", "1");
+            agents.awaitEntry("first", 200);
+            assertEquals(1, agents.get(0, "/v1/entries").path("entries").size(), "markers are hidden");
 
             agents.kill(8);
             agents.awaitServices();
