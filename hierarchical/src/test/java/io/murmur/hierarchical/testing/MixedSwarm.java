@@ -17,6 +17,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
+import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
@@ -129,6 +130,9 @@ public final class MixedSwarm {
     private static Extension withoutWrites(Extension extension, AgentContext local) {
         Class<?>[] types = {Extension.class};
         return (Extension) Proxy.newProxyInstance(Extension.class.getClassLoader(), types, (_, method, arguments) -> {
+            if (method.getName().equals("links")) {
+                return TreeLinks.NONE;
+            }
             Object result = method.invoke(extension, arguments);
             PendingActions pending = method.getName().equals("settle") ? local.drainPending() : null;
             if (pending != null) {

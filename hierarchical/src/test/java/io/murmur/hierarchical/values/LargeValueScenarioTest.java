@@ -56,8 +56,8 @@ class LargeValueScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 72, 24", "2, 60, 6"})
-    void aValueReachesAllAgentsAboutOncePerGroupWithoutAHotSpot(long seed, int size, int groupMax) {
+    @CsvSource({"1, 72, 24, 10", "2, 60, 6, 12"})
+    void aValueReachesAllAgentsAboutOncePerGroupWithoutAHotSpot(long seed, int size, int groupMax, int servedMax) {
         ValueTree values = ValueTree.of(new GrownTree(size, groupMax, seed));
         Swarm swarm = values.swarm();
         Entry entry = values.writeLarge(WRITER, "large", EAGER);
@@ -71,7 +71,7 @@ class LargeValueScenarioTest {
         assertEquals(size - 1, copies(swarm, EAGER, _ -> true), 0.1 * size);
         for (int agent : values.all()) {
             double served = copies(swarm, EAGER, sending -> sending.from() == agent);
-            assertTrue(served <= 12, agent + " served " + served + " copies");
+            assertTrue(served <= servedMax, agent + " served " + served + " copies");
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that expire with their owner, in a tree. */
@@ -132,6 +133,27 @@ class OwnerScenarioTest {
         owned.minority(0).forEach(owned.swarm::crash);
         owned.assertGoneWithin(10 * SECOND);
         assertTrue(owned.swarm.history().events(OwnersGone.class).count() <= 4);
+    }
+
+    /** With two groups, the top has no quorum left, and must first be given up. */
+    @ParameterizedTest
+    @CsvSource({"1, 28, 13", "2, 28, 13", "1, 12, 25", "2, 12, 25"})
+    void theKeysOfALostGroupDisappearIfItLedTheTop(long seed, int size, int seconds) {
+        Owned owned = Owned.of(new GrownTree(size, 10, seed));
+        long top = Objects.requireNonNull(owned.values
+                        .tree()
+                        .hierarchy(0)
+                        .tree()
+                        .chain()
+                        .getLast()
+                        .node(0))
+                .id();
+        int leader = owned.values
+                .tree()
+                .agents(agent -> Swarm.member(agent).id() == top)
+                .getFirst();
+        owned.values.groupOf(leader).forEach(owned.swarm::crash);
+        owned.assertGoneWithin(seconds * SECOND);
     }
 
     @Test

@@ -20,13 +20,17 @@ public final class EventStream {
         boolean onEvent(String type, String data);
     }
 
-    /** Passes events to a handler until {@code limit} of them have counted or the stream ends, then closes the stream. */
+    /**
+     * Passes events to a handler until {@code limit} of them have counted, then closes the stream.
+     *
+     * @throws Failure if the stream ends or breaks before that
+     */
     public static void follow(InputStream stream, long limit, Handler handler) throws IOException {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             String type = "";
             long remaining = limit;
-            String line;
-            while (remaining > 0 && (line = lines.readLine()) != null) {
+            while (remaining > 0) {
+                String line = nextLine(lines);
                 if (line.startsWith(EVENT)) {
                     type = line.substring(EVENT.length());
                 } else if (line.startsWith(DATA) && handler.onEvent(type, line.substring(DATA.length()))) {
@@ -34,5 +38,18 @@ public final class EventStream {
                 }
             }
         }
+    }
+
+    private static String nextLine(BufferedReader lines) {
+        String line;
+        try {
+            line = lines.readLine();
+        } catch (IOException e) {
+            line = null; // an agent that stops just closes the connection
+        }
+        if (line == null) {
+            throw new Failure(Failure.UNREACHABLE, "the agent closed the watch; it may have stopped");
+        }
+        return line;
     }
 }
