@@ -24,8 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual documents exactly the fields that a result has. */
 class ResultFieldsScenarioTest {
     /** Objects whose contents are documented elsewhere or supplied by the user. */
-    private static final Set<String> OPAQUE =
-            Set.of("given", "settings", "agentSettings", "treeSettings", "faults", "tracing.metrics.attributes");
+    private static final Set<String> OPAQUE = Set.of(
+            "given",
+            "settings",
+            "agentSettings",
+            "treeSettings",
+            "faults",
+            "operations",
+            "footprints",
+            "tracing.metrics.attributes");
 
     private static final Pattern CODE = Pattern.compile("`([\\w.]+)`");
 
@@ -34,6 +41,7 @@ class ResultFieldsScenarioTest {
         bootstrap: seeds
         topology: hierarchical
         workload: {from: 60}
+        operations: [{kind: tally, at: 60}, {kind: measure, at: 60, rounds: 1}]
         expectations: {groupsWithinRounds: 80, oneTreeWithinRounds: 80}
         """;
 

@@ -14,6 +14,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.wire.Bytes;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The components that ask other groups: gathers and the service index. Each exists only while it has work. */
@@ -22,6 +23,14 @@ final class SwarmQueries {
     private final LegacyDetector legacy;
     private @Nullable Gather gather;
     private @Nullable ServiceIndex index;
+
+    /** Not a lambda, which a simulator could not save. */
+    private record HasEvidence(LegacyDetector legacy) implements BooleanSupplier {
+        @Override
+        public boolean getAsBoolean() {
+            return legacy.evidence() != null;
+        }
+    }
 
     SwarmQueries(
             AgentContext local, HierarchySettings settings, LocalGroups groups, FactIndex facts, TreeProtocol tree) {
@@ -84,7 +93,7 @@ final class SwarmQueries {
 
     private ServiceIndex index() {
         if (index == null) {
-            index = new ServiceIndex(context, () -> legacy.evidence() != null);
+            index = new ServiceIndex(context, new HasEvidence(legacy));
         }
         return index;
     }

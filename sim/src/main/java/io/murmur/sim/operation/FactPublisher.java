@@ -1,10 +1,11 @@
 package io.murmur.sim.operation;
 
 import io.murmur.hierarchical.facts.Facts;
+import io.murmur.hierarchical.facts.MemberFacts;
+import io.murmur.hierarchical.facts.ServiceFact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -13,7 +14,9 @@ import io.murmur.sim.facts.FactEntries;
 import io.murmur.sim.facts.FactEntries.Fact;
 import io.murmur.sim.facts.FactPlan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -25,6 +28,11 @@ final class FactPublisher {
     /** The keys of the agents that have changed them. */
     private final Map<Integer, HeldKeys> changedKeys = new HashMap<>();
 
+    /** The instances that agents have added, and the round of each. */
+    private final Map<Instance, Integer> registered = new LinkedHashMap<>();
+
+    private record Instance(int agent, String service) {}
+
     private record Write(int agent, Fact fact) {}
 
     private record HeldKeys(List<Integer> numbers, int sinceRound) {}
@@ -32,28 +40,39 @@ final class FactPublisher {
     FactPublisher(Swarm swarm, FactPlan plan) {
         this.swarm = swarm;
         this.plan = plan;
-        Hasher hasher = new Hasher();
         for (int index = 0; swarm.age() > 0 && index < swarm.capacity(); index++) {
-            adoptKeys(index, hasher);
+            adopt(index);
         }
     }
 
-    /** Remembers the keys that an agent published in an earlier scenario. */
-    private void adoptKeys(int index, Hasher hasher) {
+    /** Remembers the keys and instances that an agent added in an earlier scenario. */
+    private void adopt(int index) {
         Agent agent = swarm.agent(index);
-        Entry entry = agent == null
-                ? null
-                : agent.state().get(Scope.GROUP, FactEntries.keys(List.of()).key(agent.id()), hasher);
-        if (entry != null) {
-            changedKeys.put(
-                    index,
-                    new HeldKeys(Facts.of(List.of(entry)).get(entry.owner()).keys(), 0));
+        if (agent == null) {
+            return;
         }
+        List<Entry> entries = new ArrayList<>();
+        agent.state().forEach(Scope.GROUP, entry -> {
+            if (entry.owner() == agent.id()) {
+                entries.add(entry);
+            }
+        });
+        MemberFacts own = Facts.of(entries).get(agent.id());
+        if (!own.keys().isEmpty() && !own.keys().equals(plan.initialKeys())) {
+            changedKeys.put(index, new HeldKeys(own.keys(), 0));
+        }
+        own.services().stream()
+                .map(ServiceFact::name)
+                .filter(service -> !service.equals(plan.serviceOf(swarm.plan().seed(), index)))
+                .forEach(service -> registered.put(new Instance(index, service), 0));
     }
 
     /** Queues the facts of an agent that has just started. */
     void publishInitial(int agent) {
         FactEntries.initial(plan, swarm.plan().seed(), agent).forEach(fact -> publish(agent, fact));
+        registered.keySet().stream()
+                .filter(instance -> instance.agent == agent)
+                .forEach(instance -> publish(agent, FactEntries.service(instance.service, agent)));
         HeldKeys held = changedKeys.get(agent);
         if (held != null) {
             publish(agent, FactEntries.keys(held.numbers));
@@ -65,7 +84,12 @@ final class FactPublisher {
         publish(agent, FactEntries.keys(numbers));
     }
 
-    void publish(int agent, Fact fact) {
+    void register(int agent, String service) {
+        registered.putIfAbsent(new Instance(agent, service), (int) swarm.rounds());
+        publish(agent, FactEntries.service(service, agent));
+    }
+
+    private void publish(int agent, Fact fact) {
         waiting.add(new Write(agent, fact));
     }
 
@@ -88,6 +112,23 @@ final class FactPublisher {
 
     Map<String, String> tags(int agent) {
         return plan.tagsOf(swarm.plan().seed(), agent);
+    }
+
+    /** Returns the agents that have an instance of a service while they run. */
+    BitSet owners(String service) {
+        BitSet owners = new BitSet();
+        for (int index = 0; index < swarm.capacity(); index++) {
+            owners.set(index, service.equals(plan.serviceOf(swarm.plan().seed(), index)));
+        }
+        registered.keySet().stream()
+                .filter(instance -> instance.service.equals(service))
+                .forEach(instance -> owners.set(instance.agent));
+        return owners;
+    }
+
+    /** Returns the round before which an agent added an instance, which is long ago for its initial one. */
+    int registeredRound(int agent, String service) {
+        return registered.getOrDefault(new Instance(agent, service), Truth.LONG_AGO);
     }
 
     List<Integer> keys(int agent) {

@@ -109,16 +109,19 @@ final class Gathers {
     }
 
     private static String coverage(Gathered<?> result) {
-        Coverage covered = result.coverage();
-        String all =
-                String.format(Locale.ROOT, "; covers %,d agents in %,d groups", covered.agents(), covered.groups());
-        return switch (result.outcome()) {
-            case WHOLE -> all;
-            case PARTIAL ->
-                all + ", missing " + covered.missingGroups() + " groups and " + covered.missingAgents() + " agents"
-                        + (covered.changing() ? ", tree changing" : "");
-            case CUT_OFF, THROTTLED, TOO_LARGE ->
-                all + ", " + result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        };
+        return describe(result.coverage())
+                + switch (result.outcome()) {
+                    case WHOLE, PARTIAL -> "";
+                    case CUT_OFF, THROTTLED, TOO_LARGE ->
+                        ", " + result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                };
+    }
+
+    /** Returns whom an answer covers, as the end of a sentence. */
+    static String describe(Coverage covered) {
+        return String.format(Locale.ROOT, "; covers %,d agents in %,d groups", covered.agents(), covered.groups())
+                + (covered.missingGroups() > 0 ? ", missing groups: " + covered.missingGroups() : "")
+                + (covered.missingAgents() > 0 ? ", missing agents: " + covered.missingAgents() : "")
+                + (covered.changing() ? ", tree changing" : "");
     }
 }

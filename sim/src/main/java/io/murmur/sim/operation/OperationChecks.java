@@ -17,7 +17,7 @@ final class OperationChecks {
     static final String WHOLE = "no partial answer is called whole";
     static final String NO_DEAD = "no dead instance is listed";
     static final String BOUNDED = "no agent's state grows with the swarm";
-    private static final String EXPECT = "expect";
+    static final String EXPECT = "expect";
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -37,13 +37,14 @@ final class OperationChecks {
     }
 
     /** Checks a run's result at the end of the simulation. */
-    void check(OperationResult result, Operation.Expected expected, int agents) {
+    void check(Run run, OperationResult result, int agents) {
+        Operation.Expected expected = run.expected;
         String name = (result.kind() + " " + result.what()).strip() + " at agent " + result.agent();
         String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
         double millis = result.nanos() / NANOS_PER_MILLI;
         if (result.verdict() == Verdict.WRONG) {
             add(WHOLE, result.round(), name + " answered " + result.answer());
-        } else if (result.verdict() == Verdict.UNFINISHED) {
+        } else if (result.verdict() == Verdict.UNFINISHED && !run.optional) {
             add(EXPECT, result.round(), name + " had no answer when the run ended");
         } else if (expected.exact() && result.verdict() != Verdict.EXACT) {
             add(EXPECT, result.round(), name + " is " + verdict + ", not exact: " + result.answer());

@@ -1,6 +1,7 @@
 package io.murmur.sim.operation;
 
 import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.engine.EventSink;
@@ -22,6 +23,7 @@ public final class OperationEvents implements EventSink.Factory {
         @Override
         public void observe(int agent, long nowNanos, Event event) {
             if (event instanceof GatherEvent.Completed<?>
+                    || event instanceof IndexEvent
                     || (event instanceof Event.MemberChanged changed
                             && (changed.member().status() == Status.DEAD || changed.before() == Status.DEAD))) {
                 seen.add(new Seen(agent, nowNanos, event));

@@ -3,6 +3,7 @@ package io.murmur.sim.operation;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;
@@ -14,7 +15,6 @@ import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.footprint.Footprint;
 import io.murmur.sim.footprint.FootprintMeter;
-import io.murmur.sim.operation.OperationResult.Verdict;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Operation;
 import io.murmur.sim.scenario.Scenario;
@@ -35,6 +35,7 @@ public final class Operations {
     private final Truth truth;
     private final FactPublisher facts;
     private final Gathers gathers;
+    private final Lookups lookups;
     private final OperationChecks checks;
     private final int groupMax;
     private final List<Run> runs = new ArrayList<>();
@@ -59,6 +60,7 @@ public final class Operations {
         facts = new FactPublisher(swarm, scenario.facts());
         gathers = new Gathers(swarm, new GatherJudge(swarm, truth, facts));
         checks = new OperationChecks(swarm);
+        lookups = new Lookups(swarm, truth, new LookupJudge(swarm, truth, facts), checks, runs);
         counted = swarm.counters();
         if (!inPlace) {
             live().forEach(facts::publishInitial);
@@ -77,6 +79,7 @@ public final class Operations {
     public boolean start(@Nullable Entry firstWrite) {
         if (!scenario.hasFixedPopulation()) {
             truth.update().stream().forEach(facts::publishInitial);
+            lookups.onFaults();
         }
         counted = swarm.counters();
         for (int number = 0; number < scenario.operations().size(); number++) {
@@ -97,9 +100,20 @@ public final class Operations {
             case Operation.Keys keys ->
                 live().filter(index -> SplitMix64.unit(mix(randomBits, index)) < keys.share())
                         .forEach(index -> facts.publishKeys(index, keys.holds()));
-            case Operation.Lookup _, Operation.Register _ -> throw new IllegalArgumentException("no service index");
+            case Operation.Lookup lookup -> lookups.start(lookup, startAt(lookup.agent(), randomBits));
+            case Operation.Register register ->
+                register(register, startAt(register.agent(), randomBits).agent());
             case Operation.Measure measure ->
                 measurements.add(new Measurement(new FootprintMeter(swarm), measure.rounds()));
+        }
+    }
+
+    private void register(Operation.Register register, int agent) {
+        if (agent < 0) {
+            checks.add(OperationChecks.EXPECT, swarm.rounds(), "no agent can register " + register.service());
+        } else {
+            facts.register(agent, register.service());
+            lookups.onRegistered(register, agent);
         }
     }
 
@@ -129,11 +143,14 @@ public final class Operations {
         for (OperationEvents.Seen each : seen) {
             if (each.event() instanceof GatherEvent.Completed<?> completed) {
                 gathers.complete(each.agent(), completed);
+            } else if (each.event() instanceof IndexEvent event) {
+                lookups.onEvent(each.agent(), each.nanos(), event);
             }
         }
+        lookups.check();
         for (Run run : runs) {
-            if (run.isOpen() && !truth.isLive(run.agent)) {
-                run.finish(Verdict.ABANDONED, swarm.nowNanos() - run.startNanos, "the agent is not running");
+            if (!truth.isLive(run.agent)) {
+                run.abandon(swarm.nowNanos(), "the agent is not running");
             }
         }
         measurements.removeIf(each -> each.meter.rounds() >= each.rounds && footprints.add(each.meter.finish()));
@@ -163,7 +180,11 @@ public final class Operations {
 
     /** Returns a random live agent with an instance that a watch lists, or -1. */
     public int watchedAgent(long randomBits) {
-        return -1;
+        int agent = lookups.watchedAgent(randomBits);
+        if (agent < 0) {
+            checks.add(OperationChecks.EXPECT, swarm.rounds(), "no watch lists an instance in another group to crash");
+        }
+        return agent;
     }
 
     /** Returns whether every operation has started and ended. */
@@ -180,7 +201,7 @@ public final class Operations {
         List<OperationResult> results = new ArrayList<>();
         for (Run run : runs) {
             results.add(run.result(swarm.nowNanos()));
-            checks.check(results.getLast(), run.expected, scenario.agents());
+            checks.check(run, results.getLast(), scenario.agents());
         }
         footprints.forEach(checks::check);
         checkFacts();

@@ -16,6 +16,9 @@ final class Run {
 
     final Operation.Expected expected;
 
+    /** Whether the run may be unfinished at the end, as a change is that has no expectation. */
+    boolean optional;
+
     private double datagrams;
     private boolean shared;
     private @Nullable OperationResult result;
@@ -45,6 +48,13 @@ final class Run {
 
     void finish(Verdict verdict, long nanos, String answer) {
         result = new OperationResult(kind, what, round, agent, verdict, nanos, Math.round(datagrams), shared, answer);
+    }
+
+    /** Ends the run without an answer, unless it has one. */
+    void abandon(long nowNanos, String reason) {
+        if (isOpen()) {
+            finish(Verdict.ABANDONED, nowNanos - startNanos, reason);
+        }
     }
 
     /** Returns the result, which is unfinished if there is none by now. */

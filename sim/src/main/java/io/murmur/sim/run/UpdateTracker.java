@@ -121,6 +121,9 @@ final class UpdateTracker {
 
     /** Updates the holder counts after a round. */
     void poll(Swarm swarm) {
+        if (all.isEmpty()) {
+            return;
+        }
         List<Cohort> cohorts = counted ? List.of() : cohorts(swarm);
         live = counted
                 ? swarm.plan().agents()

@@ -62,7 +62,8 @@ public final class ScenarioReader {
             "tree-footprint",
             "tree-gathers",
             "tree-gathers-troubled",
-            "tree-keys");
+            "tree-keys",
+            "tree-lookups");
 
     private ScenarioReader() {}
 

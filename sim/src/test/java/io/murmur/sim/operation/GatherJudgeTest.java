@@ -34,17 +34,18 @@ import org.junit.jupiter.api.Test;
 
 /** The judge accepts true answers, allows for recent changes, and catches a part that is called the whole. */
 class GatherJudgeTest {
-    private static final int AGENTS = 200;
+    static final int AGENTS = 200;
     private static final int BOUND = 10;
     private static final FactPlan FACTS = new FactPlan(1, 2, 0, false);
     private static final MemberFilter FILTER = MemberFilter.live(Zone.NONE, Where.parseAll("tag0=1"));
 
-    private final Swarm swarm = swarm();
+    private final Swarm swarm = swarm(FACTS);
     private final Truth truth = new Truth(swarm, BOUND, true);
     private final GatherJudge judge = new GatherJudge(swarm, truth, new FactPublisher(swarm, FACTS));
     private final List<Member> matching = members("1");
 
-    private static Swarm swarm() {
+    /** Returns two groups with these facts in place. */
+    static Swarm swarm(FactPlan facts) {
         Scenario tree = Scenario.update(AGENTS, 0, TimingKind.LOCKSTEP, 0).withBootstrap(Bootstrap.ELECTED);
         Plan plan = new Plan(
                 AGENTS,
@@ -57,7 +58,7 @@ class GatherJudgeTest {
                 AGENTS,
                 tree.network().conditions(1),
                 Plan.Start.ELECTED,
-                FACTS);
+                facts);
         return new Swarm(plan, (first, count) -> EventSink.none());
     }
 

@@ -103,6 +103,7 @@ class BothStartsScenarioTest {
         operations:
           - {kind: measure, at: %3$d, rounds: 40}
           - {kind: members, at: %4$d, agent: 17, where: tag0=7, expect: {exact: true}}
+          - {kind: lookup, at: %5$d, agent: 150, service: service3, expect: {exact: true}}
           - {kind: tally, at: %5$d, agent: 117, expect: {exact: true}}
           - {kind: count, at: %6$d, agent: 217, expect: {exact: true}}
         """.formatted(agents, bootstrap, from, from + 40, from + 45, from + 50);
@@ -130,7 +131,8 @@ class BothStartsScenarioTest {
             OperationResult expected = formed.operations().results().get(i);
             OperationResult actual = elected.operations().results().get(i);
             assertEquals(expected.answer(), actual.answer());
-            assertClose(expected.datagrams(), actual.datagrams(), 0.1, "datagrams of " + expected.kind());
+            double share = expected.kind().equals("lookup") ? 0.3 : 0.1; // renewals depend on the time of day
+            assertClose(expected.datagrams(), actual.datagrams(), share, "datagrams of " + expected.kind());
         }
         Footprint.Cost expected = formed.operations().footprints().getFirst().median();
         Footprint.Cost actual = elected.operations().footprints().getFirst().median();

@@ -65,6 +65,18 @@ class OperationsScenarioTest {
     }
 
     @Test
+    void aWatchSeesInstancesComeAndGo() {
+        Result result = run(ScenarioReader.read("tree-lookups"));
+        assertEquals(List.of(), result.violations());
+        assertEquals(
+                List.of("gone", "group-gone", "lookup", "lookup", "register", "watch", "watch"),
+                result.operations().results().stream()
+                        .map(OperationResult::kind)
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     void missedExpectationsAreViolations() {
         Result result = run(parse(TREE + """
             timing: network
