@@ -10,6 +10,7 @@ import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.testing.MixedSwarm;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
@@ -22,6 +23,7 @@ import io.murmur.protocol.testing.Swarm;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -201,5 +203,25 @@ class FactsScenarioTest {
 
         assertSettles();
         assertEquals(List.of(), factsAt(0).get(Swarm.member(3).id()).services());
+    }
+
+    @Test
+    void foreignFactsStayWhileTheGroupHasAMemberThatWouldNotDropThem() {
+        MixedSwarm mixed = new MixedSwarm(Settings.lan(), 8, 35);
+        mixed.join(MixedSwarm.Kind.TREE);
+        mixed.join(MixedSwarm.Kind.TREE, 0);
+        mixed.join(MixedSwarm.Kind.TREE, 0);
+        int old = mixed.join(MixedSwarm.Kind.OLD_TREE, 0);
+        int owner = mixed.join(MixedSwarm.Kind.TREE, 0);
+        mixed.swarm.act(
+                owner, agent -> agent.put(mixed.swarm.nowNanos(), key(owner, WEB), Swarm.bytes("{}"), Scope.GROUP));
+        mixed.swarm.run(5 * SECOND);
+        IntPredicate keeps = agent -> !mixed.hierarchy(agent).facts().members().isEmpty();
+
+        mixed.leave(owner);
+        mixed.holds("new members keep them", 10, agent -> agent == old || keeps.test(agent));
+
+        mixed.leave(old);
+        mixed.awaitAll("they drop them", 10, keeps.negate());
     }
 }

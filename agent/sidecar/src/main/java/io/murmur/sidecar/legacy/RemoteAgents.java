@@ -40,6 +40,9 @@ public final class RemoteAgents implements Observer {
             new PublishedIndex<>(REPORT::equals, RemoteAgents::decode, this::onReport);
 
     private long seconds;
+    private Facts scanned = Facts.NONE;
+    /** The swarm-scoped services among those facts. */
+    private List<Entry> services = List.of();
     /** The entries that counted at the last tick. */
     private Set<Hash> alive = Set.of();
 
@@ -79,15 +82,19 @@ public final class RemoteAgents implements Observer {
     /** Times out silent agents, and returns whether any verdict has changed. Runs once a second. */
     boolean tick(Node node, Facts facts) {
         reports.sweep(() -> node.view().state()); // takes this lock under its own, so it runs outside
-        List<Entry> services = facts.members().stream()
-                .flatMap(member -> member.entries().stream())
-                .filter(entry -> entry.scope() == Scope.SWARM && isService(entry))
-                .toList();
-        return tick(node.view(), services);
+        return tick(node.view(), facts);
     }
 
     /** Ticks serve as seconds, so neither a wrong clock nor a pause of this agent times out the others. */
-    private synchronized boolean tick(View view, List<Entry> services) {
+    @SuppressWarnings("ReferenceEquality") // facts are immutable
+    private synchronized boolean tick(View view, Facts facts) {
+        if (facts != scanned) {
+            scanned = facts;
+            services = facts.members().stream()
+                    .flatMap(member -> member.entries().stream())
+                    .filter(entry -> entry.scope() == Scope.SWARM && isService(entry))
+                    .toList();
+        }
         liveness.tick(++seconds, services.stream().collect(Collectors.toMap(Entry::owner, Entry::version, Math::max)));
         Set<Hash> before = alive;
         alive = services.stream()
