@@ -107,6 +107,9 @@ function troubles() {
     found.push(trouble('This agent is ' + health.lifecycle, '', remedy, words));
   }
   for (const {trouble: kind, reason} of health?.troubles ?? []) {
+    if (kind === 'lost' && swarm.overview?.lostGroups.length > 0) {
+      continue; // gaps() has the details
+    }
     const [remedy, words] = REMEDIES[kind] ?? ['', ['health']];
     found.push(trouble('This agent has a problem: ' + kind, reason, remedy, words));
   }

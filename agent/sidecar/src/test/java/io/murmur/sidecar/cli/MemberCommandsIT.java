@@ -85,11 +85,25 @@ class MemberCommandsIT {
         responses.put(
                 "GET /v1/swarm",
                 "{'deadMembers':[],'lostGroups':[],'waitsFor':[{'kind':'old_release','witness':'w'}],%s}"
-                        .formatted(WHOLE));
+                        .formatted(PARTIAL));
         String out = run("doctor").expect(0);
-        assertTrue(
-                out.startsWith("all is well: ada is in a swarm of 3 in 2 groups\nwaiting for agents of release 0.2"),
-                out);
+        assertTrue(out.startsWith("all is well: ada is in a swarm of at least 2\npartial: "), out);
+        assertTrue(out.contains("\nwaiting for agents of release 0.2"), out);
+    }
+
+    @Test
+    void doctorReportsALostGroupAndACutOnce() {
+        responses.put("GET /v1/health", "{'lifecycle':'ready','troubles':[{'trouble':'lost'},{'trouble':'tree'}]}");
+        responses.put(
+                "GET /v1/swarm",
+                "{'deadMembers':[],'cutOff':true,'lostGroups':[{'group':'g'}],'waitsFor':[],%s}".formatted(PARTIAL));
+        assertEquals(
+                List.of("cut off", "lost group", "partial", "ada is in a swarm of at least 2"),
+                run("doctor")
+                        .expect(1)
+                        .lines()
+                        .map(line -> line.replaceFirst(":.*", ""))
+                        .toList());
     }
 
     private void serveOldRoster() {

@@ -93,14 +93,16 @@ public final class DoctorCommand extends ApiCommand {
             throw new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent; check --api");
         }
         VersionDocument agent = Json.read(client.get("/v1/version"), VersionDocument.class);
-        if (health.troubles() != null) {
-            health.troubles().forEach(trouble -> findings.add(trouble.trouble() + ": " + trouble.reason()));
-        }
+        SwarmCheck swarm = SwarmCheck.of(client, agent);
         String problem = lifecycleFinding(health, agent);
+        if (health.troubles() != null) {
+            health.troubles().stream()
+                    .filter(trouble -> !swarm.covers(trouble.trouble(), problem.isEmpty()))
+                    .forEach(trouble -> findings.add(trouble.trouble() + ": " + trouble.reason()));
+        }
         if (!problem.isEmpty()) {
             findings.add(problem);
         }
-        SwarmCheck swarm = SwarmCheck.of(client, agent);
         findings.addAll(swarm.findings(problem.isEmpty()));
         return swarm;
     }

@@ -64,10 +64,21 @@ record SwarmCheck(VersionDocument agent, SwarmDocument swarm) {
         return findings;
     }
 
-    /** Returns whether the answer is partial for a reason that ends by itself. */
+    /** Returns whether {@link #findings} describes one of the agent's troubles already. */
+    boolean covers(String trouble, boolean ready) {
+        return switch (trouble) {
+            case "lost" -> !swarm.lostGroups().isEmpty();
+            case "tree" -> ready && swarm.cutOff();
+            default -> false;
+        };
+    }
+
+    /** Returns whether the answer is partial for a reason that ends by itself, or with an upgrade that is under way. */
     private boolean isTransient() {
         String reason = swarm.coverage().reason();
-        return "changing".equals(reason) || "throttled".equals(reason);
+        return "changing".equals(reason)
+                || "throttled".equals(reason)
+                || ("missing".equals(reason) && !swarm.waitsFor().isEmpty());
     }
 
     private String partial() {
