@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.gather.GatherEvent;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.Event;
@@ -123,9 +124,9 @@ class LargeValueScenarioTest {
 
     @Test
     void aReaderLocatesTheWriterIfNoAgentRemembersHowTheEntryCame() {
-        ValueTree values = ValueTree.of(new GrownTree(14, 6, 5));
+        ValueTree values = ValueTree.of(new GrownTree(20, 16, 5));
         Swarm swarm = values.swarm();
-        int writer = swarm.join(0); // as the last to join, it is not a gateway
+        int writer = swarm.join(0);
         swarm.run(5 * SECOND);
         Entry entry = values.writeLarge(writer, "huge", LAZY);
         swarm.run(SECOND);
@@ -136,6 +137,7 @@ class LargeValueScenarioTest {
         }
         swarm.run(15 * SECOND);
         assertTrue(read(values, outside(values, writer), entry));
+        assertEquals(1, swarm.history().events(GatherEvent.Completed.class).count());
     }
 
     @Test
