@@ -18,7 +18,7 @@ final class TimingWheel {
 
     private final @Nullable Slot[] slots = new Slot[SLOTS];
     private final ArrayDeque<Block> idle = new ArrayDeque<>();
-    /** The timers of later revolutions, by their first step. */
+    /** The timers of later revolutions, by their number. */
     private final Map<Long, Overflow> overflows = new HashMap<>();
 
     private long revolutionStart;
@@ -97,7 +97,7 @@ final class TimingWheel {
             append(slot(step), agent, token, time);
             return;
         }
-        Overflow overflow = overflows.computeIfAbsent(step & ~(long) SLOT_MASK, _ -> new Overflow());
+        Overflow overflow = overflows.computeIfAbsent(step / SLOTS, _ -> new Overflow());
         if (overflow.timers.size == overflow.slots.length) {
             overflow.slots = Arrays.copyOf(overflow.slots, 2 * overflow.timers.size);
         }
@@ -140,7 +140,7 @@ final class TimingWheel {
     }
 
     private void cascade() {
-        Overflow overflow = overflows.remove(revolutionStart);
+        Overflow overflow = overflows.remove(revolutionStart / SLOTS);
         if (overflow != null) {
             Slot timers = overflow.timers;
             for (int i = 0; i < timers.size; i++) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param payloadsPerAgent entries received since the first write
  * @param bytesPerAgent the size of those datagrams, without IP and UDP headers
  * @param heapBytesPerAgent the heap used by agents, their state, rosters and timers: live heap after a final
- *     collection, less the heap before the swarm was created and the buffers for datagrams in flight
+ *     collection, less the heap before the swarm was created and the buffers for datagrams in flight; 0 if the
+ *     scenario has operations
  * @param mailBytesPerAgent the peak size of the buffers for datagrams in flight
  * @param events the number of inputs processed: datagrams, timers and commands
  * @param cpuNanosPerEvent CPU time of all threads per input, including spinning at barriers

@@ -311,7 +311,8 @@ public final class Simulation {
         checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
-        double heapBytes = Math.max(0, heap() - heapBefore - mailBytes) * perAgent;
+        boolean collects = scenario.operations().isEmpty(); // a full collection takes longer than a question
+        double heapBytes = collects ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
         if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
             checkers.check(view);
         }
