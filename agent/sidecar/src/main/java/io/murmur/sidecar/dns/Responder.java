@@ -6,11 +6,17 @@ import io.murmur.sidecar.dns.DnsRequest.Question;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +37,16 @@ final class Responder {
     private static final int AUTHORITATIVE_FLAG = 0x400;
     private static final int TRUNCATED_FLAG = 0x200;
 
+    /** Well below the five seconds after which a stub resolver gives up. */
+    private static final long WAIT_MILLIS = 1_500;
+
+    private static final int WAITING_MAX = 1_024;
+
     private final SwarmZone names;
     private final int ttlSeconds;
     private final OutcomeCounts<DnsOutcome> answers = new OutcomeCounts<>(DnsOutcome.class);
+    /** The number of queries that wait for other agents. */
+    private int waiting;
 
     Responder(SwarmZone names, int ttlSeconds) {
         this.names = names;
@@ -41,17 +54,39 @@ final class Responder {
     }
 
     /**
-     * Returns the response, or null if the message is not a query.
+     * Responds to a query, at once or when other agents have responded. Runs on the server's event loop.
      *
      * @param bytesMax the size limit over TCP; 0 over UDP, where the query specifies it
+     * @param envelope wraps the response for the channel. An immediate one is written, but not flushed
+     * @return false if the message is not a query
      */
-    @Nullable
-    ByteBuf respond(ByteBuf message, int bytesMax, ByteBufAllocator buffers) {
+    boolean respond(ByteBuf message, int bytesMax, ChannelHandlerContext context, Function<ByteBuf, Object> envelope) {
         DnsRequest request = DnsRequest.read(message);
         if (request == null) {
-            return null;
+            return false;
         }
         DnsReply reply = reply(request);
+        CompletableFuture<?> pending = reply.pending();
+        if (pending == null || waiting >= WAITING_MAX) {
+            ByteBuf response = encode(message, request, reply, bytesMax, context.alloc());
+            var _ = context.write(envelope.apply(response), context.voidPromise());
+            return true;
+        }
+        waiting++;
+        ByteBuf query = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(message));
+        Runnable resume = () -> {
+            waiting--;
+            ByteBuf response = encode(query, request, reply(request), bytesMax, context.alloc());
+            var _ = context.writeAndFlush(envelope.apply(response), context.voidPromise());
+        };
+        var _ = pending.copy()
+                .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                .thenRunAsync(resume, context.executor());
+        return true;
+    }
+
+    private ByteBuf encode(
+            ByteBuf message, DnsRequest request, DnsReply reply, int bytesMax, ByteBufAllocator buffers) {
         DnsOutcome known = reply.answers().isEmpty() ? DnsOutcome.EMPTY : DnsOutcome.FOUND;
         answers.add(reply.isAuthoritative() ? known : DnsOutcome.REFUSED);
         ByteBuf out = buffers.ioBuffer(PLAIN_BYTES_MAX).writeZero(DnsRequest.HEADER_BYTES);

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.dns;
 
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.Found;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Services.Search;
 import io.murmur.sidecar.transport.Addresses;
 import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponseCode;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves names in the zone {@code murmur.} from the agent's current view. Not thread-safe.
@@ -42,6 +44,7 @@ final class SwarmZone {
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Search ANY = new Search(List.of(), true, false, 1);
+    private static final Search HEALTHY = new Search(List.of(), false, false, 1);
 
     private final Node node;
     private final Services services;
@@ -49,6 +52,9 @@ final class SwarmZone {
 
     /** Holds only existing services, so queries cannot make it grow. */
     private final Map<String, ServiceRecords> cache = new HashMap<>();
+
+    /** Null until a member of another group is asked for. */
+    private @Nullable RemoteMembers remoteMembers;
 
     private long cachedChanges;
     private long cachedAtNanos;
@@ -62,8 +68,7 @@ final class SwarmZone {
     /** @param name a fully qualified name, in any case */
     DnsReply find(String name, DnsRecordType type) {
         DnsReply reply = lookUp(name.toLowerCase(Locale.ROOT), type);
-        // Resolvers cache a negative response, but try another server after SERVFAIL (RFC 2308).
-        return reply.isNegative() && !node.hasJoined() ? DnsReply.error(DnsResponseCode.SERVFAIL) : reply;
+        return reply.isNegative() && !node.hasJoined() ? DnsReply.UNKNOWN : reply;
     }
 
     private DnsReply lookUp(String name, DnsRecordType type) {
@@ -100,7 +105,24 @@ final class SwarmZone {
                         .roster()
                         .any(member -> member.status().live()
                                 && member.name().toLowerCase(Locale.ROOT).endsWith("." + head));
-        return ancestor ? DnsReply.NO_DATA : addresses(found, type);
+        if (ancestor) {
+            return DnsReply.NO_DATA;
+        }
+        return found.isEmpty() && node.config().hierarchical() ? remoteMember(head, type) : addresses(found, type);
+    }
+
+    private DnsReply remoteMember(String name, DnsRecordType type) {
+        if (remoteMembers == null) {
+            remoteMembers = new RemoteMembers(node);
+        }
+        CompletableFuture<RemoteMembers.Addressed> gather = remoteMembers.find(name);
+        if (!gather.isDone()) {
+            return DnsReply.UNKNOWN.unless(gather);
+        }
+        RemoteMembers.Addressed found = gather.join();
+        return found.addresses().isEmpty() && !found.conclusive()
+                ? DnsReply.UNKNOWN
+                : addresses(found.addresses(), type);
     }
 
     private static String head(String name, String branch) {
@@ -118,14 +140,21 @@ final class SwarmZone {
         String service = srvStyle ? head.substring(1, head.length() - 5) : head;
         expireCache();
         ServiceRecords records = cache.get(service);
-        if (records == null) {
-            if (services.find(service, ANY).isEmpty()) {
-                return DnsReply.NO_NAME;
-            }
-            records = new ServiceRecords(services.ranks(service));
+        if (records != null) {
+            return records.reply(type);
+        }
+        Found found = services.peek(service, HEALTHY);
+        if (found.ranks().isEmpty() && !found.conclusive()) {
+            return DnsReply.UNKNOWN.unless(found.pending());
+        }
+        if (found.ranks().isEmpty() && services.peek(service, ANY).ranks().isEmpty()) {
+            return DnsReply.NO_NAME;
+        }
+        records = new ServiceRecords(found.ranks());
+        if (found.pending() == null) {
             cache.put(service, records);
         }
-        return records.reply(type);
+        return records.reply(type).unless(found.pending());
     }
 
     private void expireCache() {

@@ -16,8 +16,11 @@ final class TcpQueryHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf query) {
-        ByteBuf response = responder.respond(query, BYTES_MAX, context.alloc());
-        var _ = response == null ? context.close() : context.writeAndFlush(response, context.voidPromise());
+        if (responder.respond(query, BYTES_MAX, context, response -> response)) {
+            context.flush();
+        } else {
+            var _ = context.close();
+        }
     }
 
     /** Stops reading queries while the client is not reading responses, so that they cannot exhaust memory. */

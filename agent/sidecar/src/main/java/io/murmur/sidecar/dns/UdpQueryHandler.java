@@ -1,10 +1,10 @@
 package io.murmur.sidecar.dns;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
 import java.lang.System.Logger;
+import java.net.InetSocketAddress;
 
 /** Responds to queries over UDP. */
 final class UdpQueryHandler extends SimpleChannelInboundHandler<DatagramPacket> {
@@ -18,10 +18,8 @@ final class UdpQueryHandler extends SimpleChannelInboundHandler<DatagramPacket> 
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket query) {
-        ByteBuf response = responder.respond(query.content(), 0, context.alloc());
-        if (response != null) {
-            var _ = context.write(new DatagramPacket(response, query.sender()), context.voidPromise());
-        }
+        InetSocketAddress client = query.sender();
+        responder.respond(query.content(), 0, context, response -> new DatagramPacket(response, client));
     }
 
     @Override

@@ -7,16 +7,21 @@ import io.murmur.hierarchical.gather.Gathered;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.GroupState;
 import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** The gathers that are in progress, and the facts of a flat swarm. Runs on the event loop. */
 final class GatherRequests implements Observer {
     private final Map<Long, CompletableFuture<Gathered<?>>> pending = new ConcurrentHashMap<>();
     private final FactIndex flatFacts = new FactIndex(ValueInterner.NONE);
+    private final List<Consumer<IndexEvent>> indexListeners = new CopyOnWriteArrayList<>();
     private long numbered;
 
     GroupState group(Agent agent) {
@@ -37,8 +42,15 @@ final class GatherRequests implements Observer {
         hierarchy.gather(nowNanos, number, query, withinNanos);
     }
 
+    void addIndexListener(Consumer<IndexEvent> listener) {
+        indexListeners.add(listener);
+    }
+
     @Override
     public void event(Event event) {
+        if (event instanceof IndexEvent indexed) {
+            indexListeners.forEach(listener -> listener.accept(indexed));
+        }
         if (event instanceof GatherEvent.Completed<?> completed) {
             CompletableFuture<Gathered<?>> waiting = pending.get(completed.number());
             if (waiting != null) {

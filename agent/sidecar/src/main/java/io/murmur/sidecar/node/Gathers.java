@@ -5,9 +5,11 @@ import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.Gathered;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.GroupState;
+import io.murmur.hierarchical.index.IndexEvent;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Asks questions of the whole swarm, whatever its topology. Thread-safe. */
 public final class Gathers {
@@ -25,6 +27,19 @@ public final class Gathers {
     /** Completes with what this agent knows of its group, which in a flat swarm is everybody. */
     public CompletableFuture<GroupState> group() {
         return node.execute((agent, _) -> requests.group(agent));
+    }
+
+    /** Starts or extends a lookup in the service index of a tree. Its answers go to the index listeners. */
+    public CompletableFuture<Boolean> lookUp(String service, long keepNanos) {
+        return node.execute((agent, now) -> {
+            ((Hierarchy) agent.extension()).lookup(now, service, keepNanos);
+            return true;
+        });
+    }
+
+    /** Adds a listener that runs on the event loop. */
+    public void addIndexListener(Consumer<IndexEvent> listener) {
+        requests.addIndexListener(listener);
     }
 
     /**

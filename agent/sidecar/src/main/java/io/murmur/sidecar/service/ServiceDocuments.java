@@ -1,6 +1,7 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.CheckSpec;
+import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.http.Encodings;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,13 @@ public final class ServiceDocuments {
      * The services of the swarm.
      *
      * @param services the services, sorted by name
+     * @param next the value of {@code after} for the next page; absent on the last page
+     * @param coverage the agents whose services are listed
      */
-    public record ServicesDocument(List<ServiceDocument> services) {}
+    public record ServicesDocument(
+            List<ServiceDocument> services,
+            @Nullable String next,
+            @Nullable CoverageDocument coverage) {}
 
     /**
      * A summary of one service.
@@ -30,9 +36,23 @@ public final class ServiceDocuments {
      * The instances of a service.
      *
      * @param name the service's name
-     * @param instances the instances, nearest first
+     * @param instances the instances, nearest first; in a page, by agent id
+     * @param total the number of matching instances, listed or not; absent if it is unknown
+     * @param next the value of {@code after} for the next page; absent on the last page, and without paging
+     * @param coverage the agents whose instances were searched
      */
-    public record InstancesDocument(String name, List<InstanceDocument> instances) {}
+    public record InstancesDocument(
+            String name,
+            List<InstanceDocument> instances,
+            @Nullable Integer total,
+            @Nullable String next,
+            @Nullable CoverageDocument coverage) {
+        static InstancesDocument of(String name, Found found, Services.Search search) {
+            List<InstanceDocument> nearest =
+                    found.instances(search).stream().map(InstanceDocument::of).toList();
+            return new InstancesDocument(name, nearest, found.total(), null, found.coverage());
+        }
+    }
 
     /**
      * One instance of a service.

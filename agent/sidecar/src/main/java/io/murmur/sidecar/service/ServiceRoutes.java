@@ -1,13 +1,17 @@
 package io.murmur.sidecar.service;
 
+import static io.murmur.sidecar.gather.GatherParameters.AFTER;
+import static io.murmur.sidecar.gather.GatherParameters.GROUP;
+import static io.murmur.sidecar.gather.GatherParameters.WITHIN;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
-import io.murmur.config.HostPort;
+import io.murmur.hierarchical.gather.query.PagedQuery;
+import io.murmur.hierarchical.index.ServiceIndex;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.LatestValueStream;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Parameter.Choice;
@@ -17,23 +21,18 @@ import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
-import io.murmur.sidecar.service.ServiceDocuments.ServiceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.ServicesDocument;
 import io.murmur.sidecar.service.ServiceDocuments.TargetDocument;
 import io.murmur.sidecar.service.Services.Search;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Objects;
 
 /** The routes for service discovery. */
-public record ServiceRoutes(Node node, Services services) implements Feature {
+public final class ServiceRoutes implements Feature {
     private static final int ALL = 10_000;
-    private static final Search EVERYTHING = new Search(List.of(), true, false, ALL);
 
     private static final Parameter HEALTH = new Parameter(
             "health",
@@ -56,15 +55,36 @@ public record ServiceRoutes(Node node, Services services) implements Feature {
             Text.ANY,
             null);
 
+    private static final Parameter LIMIT = new Parameter(
+            "limit",
+            false,
+            "Requests a page of at most this many items. A page may be shorter although more follow.",
+            new Range(1, PagedQuery.LIMIT_MAX),
+            null);
+
+    private final Node node;
+    private final Services services;
+    private final ServicePages pages;
+    private final Targets targets;
+
+    public ServiceRoutes(Node node, Services services) {
+        this.node = node;
+        this.services = services;
+        this.pages = new ServicePages(node, services);
+        this.targets = new Targets(node, services);
+    }
+
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/services", request -> list())
+                Route.get("/v1/services", this::list)
                         .summary("Lists the services of the swarm.")
+                        .parameters(GROUP, WITHIN, LIMIT, AFTER)
                         .responds(ServicesDocument.class),
-                Route.get("/v1/services/{service}", request -> lookUp(name(request), search(request)))
-                        .summary("Returns the instances of a service.")
-                        .parameters(TagRoutes.WHERE, HEALTH, ORDER, MOST)
+                Route.get("/v1/services/{service}", this::lookUp)
+                        .summary(
+                                "Returns the instances of a service: the nearest, or with `limit` or `after` all of them in pages.")
+                        .parameters(TagRoutes.WHERE, HEALTH, ORDER, MOST, GROUP, WITHIN, LIMIT, AFTER)
                         .responds(InstancesDocument.class),
                 Route.get("/v1/services/{service}/watch", this::watch)
                         .summary("Watches the instances of a service, as server-sent events.")
@@ -76,19 +96,19 @@ public record ServiceRoutes(Node node, Services services) implements Feature {
                         .problems(WATCHERS),
                 Route.get("/v1/targets", this::targets)
                         .summary("Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`.")
-                        .parameters(SERVICE)
+                        .parameters(SERVICE, TagRoutes.WHERE, GROUP, WITHIN)
                         .respondsWithListOf(TargetDocument.class)
-                        .problems(ProblemKind.JOINING));
+                        .problems(ProblemKind.JOINING, ProblemKind.PARTIAL));
     }
 
-    private ApiResponse list() {
-        List<ServiceDocument> all = new ArrayList<>();
-        for (String name : services.names()) {
-            List<Instance> instances = services.find(name, EVERYTHING);
-            int healthy = (int) instances.stream().filter(Instance::healthy).count();
-            all.add(new ServiceDocument(name, healthy, instances.size()));
+    private ApiResponse list(ApiRequest request) throws ApiException {
+        String after = Objects.requireNonNullElse(request.text(AFTER), "");
+        if (!after.isEmpty() && !ServiceIndex.isName(after)) {
+            throw new ApiException(Problem.badRequest("after must be the `next` value of the previous page"));
         }
-        return ApiResponse.json(200, new ServicesDocument(all));
+        int unpaged = services.asksOtherGroups() ? ALL : Integer.MAX_VALUE;
+        int limit = request.sent(LIMIT) == null ? unpaged : request.number(LIMIT);
+        return ApiResponse.json(200, pages.services(after, limit, GatherRequest.of(request)));
     }
 
     private static Search search(ApiRequest request) throws ApiException {
@@ -99,26 +119,24 @@ public record ServiceRoutes(Node node, Services services) implements Feature {
                 request.number(MOST));
     }
 
-    private ApiResponse lookUp(String name, Search search) {
-        return ApiResponse.json(200, document(name, search));
-    }
-
-    private InstancesDocument document(String name, Search search) {
-        return new InstancesDocument(
-                name,
-                services.find(name, search).stream().map(InstanceDocument::of).toList());
+    private ApiResponse lookUp(ApiRequest request) throws ApiException {
+        String name = name(request);
+        Search search = search(request);
+        GatherRequest scope = GatherRequest.of(request);
+        if (request.sent(LIMIT) == null && request.sent(AFTER) == null) {
+            return ApiResponse.json(200, InstancesDocument.of(name, services.lookUp(name, search, scope), search));
+        }
+        int limit = request.sent(LIMIT) == null ? PagedQuery.LIMIT_MAX : request.number(LIMIT);
+        Search page = new Search(search.where(), search.includeUnhealthy(), false, limit);
+        return ApiResponse.json(200, pages.instances(name, page, InstanceKey.parse(request.sent(AFTER)), scope));
     }
 
     private ApiResponse watch(ApiRequest request) throws ApiException {
-        String name = name(request);
-        Search search = search(request);
+        ServiceWatch watch = new ServiceWatch(
+                services, name(request), search(request), node.config().hierarchical());
         long heartbeatNanos = node.config().api().heartbeat().nanos();
         return LatestValueStream.response(
-                "service", heartbeatNanos, services::addListener, services::removeListener, () -> {
-                    InstancesDocument document = document(name, search);
-                    return new LatestValueStream.Snapshot(
-                            document, Set.copyOf(document.instances())); // order alone is no change
-                });
+                "service", heartbeatNanos, watch::subscribe, services::removeListener, watch::read);
     }
 
     private ApiResponse targets(ApiRequest request) throws ApiException {
@@ -127,29 +145,11 @@ public record ServiceRoutes(Node node, Services services) implements Feature {
             throw new ApiException(Problem.of(ProblemKind.JOINING, "no seed has responded to this agent yet"));
         }
         List<String> names = request.all(SERVICE);
-        return ApiResponse.json(
-                200,
-                (names.isEmpty() ? List.of(Services.AGENTS) : names)
-                        .stream()
-                                .flatMap(name -> services.find(name, EVERYTHING).stream())
-                                .map(this::target)
-                                .toList());
-    }
-
-    private TargetDocument target(Instance instance) {
-        Map<String, String> labels = new TreeMap<>();
-        labels.put("__meta_murmur_service", instance.spec().name());
-        labels.put("__meta_murmur_service_id", instance.spec().effectiveId());
-        labels.put("__meta_murmur_agent", instance.agent());
-        labels.put("__meta_murmur_agent_id", Encodings.hex(instance.owner()));
-        labels.put("__meta_murmur_zone", instance.zone().label());
-        labels.put("__meta_murmur_healthy", Boolean.toString(instance.healthy()));
-        Map<String, String> tags = new TreeMap<>(services.tags(instance.owner()).values());
-        tags.putAll(instance.spec().tags().values());
-        tags.forEach((name, value) -> labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
-        String endpoint =
-                new HostPort(instance.spec().address(), instance.spec().port()).toString();
-        return new TargetDocument(List.of(endpoint), labels);
+        List<TargetDocument> all = new ArrayList<>();
+        for (String name : names.isEmpty() ? List.of(Services.AGENTS) : names) {
+            all.addAll(targets.list(name, TagRoutes.where(request), GatherRequest.of(request)));
+        }
+        return ApiResponse.json(200, all);
     }
 
     private static String name(ApiRequest request) throws ApiException {

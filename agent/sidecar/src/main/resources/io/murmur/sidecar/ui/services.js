@@ -67,4 +67,5 @@ export function fill(container, shown) {
   // A service is an entry of its agent, and disappears with that agent.
   swarm.on('entry', ({entry}) => /^murmur\/(service\/|absent)/.test(entry.name ?? '') && soon());
   swarm.on('members', soon);
+  swarm.on('beat', soon); // in a tree, the page's watch does not see services
 }

@@ -96,7 +96,10 @@ class ServicesIT {
                 80, await(ada, "web/watch", some -> some.size() == 1).getFirst().port());
         assertEquals(204, ada.delete("/v1/services/web").statusCode());
         assertProblem(404, ada.delete("/v1/services/web"));
-        assertEquals("{\"services\":[]}", ada.get("/v1/services").body());
+        assertEquals(
+                List.of(),
+                Json.read(ada.get("/v1/services").body(), ServiceDocuments.ServicesDocument.class)
+                        .services());
     }
 
     @Test
@@ -187,7 +190,10 @@ class ServicesIT {
                 ada.put("/v1/services/web", "{\"port\":80,\"check\":{\"command\":[\"/bin/true\"]}}");
         assertProblem(403, command);
         assertTrue(command.body().contains("only from the configuration file"), command.body());
-        assertEquals("{\"services\":[]}", ada.get("/v1/services").body());
+        assertEquals(
+                List.of(),
+                Json.read(ada.get("/v1/services").body(), ServiceDocuments.ServicesDocument.class)
+                        .services());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.base.TagText;
 import io.murmur.sidecar.http.Json;
@@ -42,11 +43,13 @@ import picocli.CommandLine.Parameters;
 public final class ServiceCommand extends ApiCommand {
     @Override
     public Integer call() {
-        return list(this);
+        return list(this, new GatherOptions(), "");
     }
 
-    private static int list(ApiCommand command) {
-        command.show(command.client().get("/v1/services"), ServicesDocument.class, ServiceCommand::printServices);
+    private static int list(ApiCommand command, GatherOptions gather, String parameters) {
+        String response = gather.get(command.client(), "/v1/services" + parameters);
+        command.warnIfPartial(command.show(response, ServicesDocument.class, ServiceCommand::printServices)
+                .coverage());
         return 0;
     }
 
@@ -56,6 +59,9 @@ public final class ServiceCommand extends ApiCommand {
             table.row(service.name(), service.healthy() + " of " + service.instances());
         }
         table.print(out);
+        if (services.next() != null) {
+            out.println("more: murmur service list --after " + services.next());
+        }
     }
 
     private static void printInstances(InstancesDocument service, PrintWriter out) {
@@ -70,6 +76,9 @@ public final class ServiceCommand extends ApiCommand {
                     TagText.of(instance.tags()));
         }
         table.print(out);
+        if (service.next() != null) {
+            out.println("more: --after " + service.next());
+        }
     }
 
     private static String endpoint(InstanceDocument instance) {
@@ -89,6 +98,23 @@ public final class ServiceCommand extends ApiCommand {
 
         String path(String suffix) {
             return "/v1/services/" + Client.escaped(name) + suffix + (id == null ? "" : "?id=" + Client.escaped(id));
+        }
+    }
+
+    /** The options that request one page of a listing. */
+    static final class PageOptions {
+        @Option(
+                names = "--limit",
+                paramLabel = "N",
+                description = "List one page of at most N, up to 1000, in a fixed order.")
+        private @Nullable Integer limit;
+
+        @Option(names = "--after", paramLabel = "CURSOR", description = "List the page that follows this cursor.")
+        private @Nullable String after;
+
+        /** Returns the query parameters, each with a leading ampersand. */
+        String parameters() {
+            return (limit == null ? "" : "&limit=" + limit) + (after == null ? "" : "&after=" + Client.escaped(after));
         }
     }
 
@@ -228,9 +254,15 @@ public final class ServiceCommand extends ApiCommand {
             name = "list",
             description = "List the services in the swarm, and how many of their instances are healthy.")
     static final class ListAll extends ApiCommand {
+        @Mixin
+        private GatherOptions gather = new GatherOptions();
+
+        @Mixin
+        private PageOptions page = new PageOptions();
+
         @Override
         public Integer call() {
-            return list(this);
+            return list(this, gather, page.parameters());
         }
     }
 
@@ -244,15 +276,31 @@ public final class ServiceCommand extends ApiCommand {
         @Mixin
         private SearchOptions search = new SearchOptions();
 
+        @Mixin
+        private GatherOptions gather = new GatherOptions();
+
+        @Mixin
+        private PageOptions page = new PageOptions();
+
         @Override
         public Integer call() {
-            String response = client().get(search.path(""));
-            boolean none =
-                    Json.read(response, InstancesDocument.class).instances().isEmpty();
+            String response = gather.get(client(), search.path("") + page.parameters());
+            InstancesDocument found = Json.read(response, InstancesDocument.class);
+            warnIfPartial(found.coverage());
+            boolean none = found.instances().isEmpty() && found.next() == null;
             if (none && !json()) {
                 throw new Failure(Failure.NEGATIVE, "no healthy instance found; `murmur service` lists all services");
             }
-            show(response, InstancesDocument.class, ServiceCommand::printInstances);
+            show(response, InstancesDocument.class, (instances, out) -> {
+                printInstances(instances, out);
+                boolean tree = found.coverage() != null && found.coverage().groups() > 1;
+                if (tree
+                        && found.next() == null
+                        && found.total() != null
+                        && found.total() > found.instances().size()) {
+                    out.println(found.instances().size() + " of " + found.total() + " instances");
+                }
+            });
             return none ? Failure.NEGATIVE : 0;
         }
     }
@@ -270,10 +318,11 @@ public final class ServiceCommand extends ApiCommand {
         @Override
         public Integer call() throws IOException {
             EventStream.follow(client().stream(search.path("/watch"), ""), count, (_, data) -> {
-                show(data, InstancesDocument.class, (instances, out) -> {
+                InstancesDocument found = show(data, InstancesDocument.class, (instances, out) -> {
                     printInstances(instances, out);
                     out.println();
                 });
+                warnIfPartial(found.coverage());
                 return true;
             });
             return 0;
