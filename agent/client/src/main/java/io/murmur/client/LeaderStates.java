@@ -1,40 +1,67 @@
 package io.murmur.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the event stream of a leader watch. An unreachable agent may have lost its lease, so a disconnect is reported
  * as a loss of leadership.
  */
-final class LeaderStates implements WatchDecoder<GroupLeader> {
+final class LeaderStates<T> implements WatchDecoder<T> {
     private final AgentRequests requests;
-    private @Nullable GroupLeader last;
+    private final String path;
+    private final Function<JsonNode, T> parse;
+    private final UnaryOperator<T> unknown;
+    private final UnaryOperator<T> withoutLease;
+    private @Nullable T last;
 
-    LeaderStates(AgentRequests requests) {
+    private LeaderStates(
+            AgentRequests requests,
+            String path,
+            Function<JsonNode, T> parse,
+            UnaryOperator<T> unknown,
+            UnaryOperator<T> withoutLease) {
         this.requests = requests;
+        this.path = path;
+        this.parse = parse;
+        this.unknown = unknown;
+        this.withoutLease = withoutLease;
+    }
+
+    static LeaderStates<GroupLeader> ofGroup(AgentRequests requests) {
+        return new LeaderStates<>(
+                requests, "/v1/leader/watch", GroupLeader::of, GroupLeader::unknown, GroupLeader::withoutLease);
+    }
+
+    static LeaderStates<SwarmLeader> ofSwarm(AgentRequests requests) {
+        return new LeaderStates<>(
+                requests, "/v1/leader/watch?level=top", SwarmLeader::of, SwarmLeader::unknown, SwarmLeader::withoutLease);
     }
 
     @Override
     public String path() {
-        return "/v1/leader/watch";
+        return path;
     }
 
     @Override
-    public @Nullable GroupLeader decode(ServerEvent event) {
-        return event.name().equals("leader") ? ifChanged(GroupLeader.of(requests.document(event))) : null;
+    public @Nullable T decode(ServerEvent event) {
+        return event.name().equals("leader") ? ifChanged(parse.apply(requests.document(event))) : null;
     }
 
     @Override
-    public @Nullable GroupLeader onDisconnect() {
-        return last == null ? null : ifChanged(last.unknown());
+    public @Nullable T onDisconnect() {
+        return last == null ? null : ifChanged(unknown.apply(last));
     }
 
     /** Returns null for an unchanged state, which the agent resends after a reconnect. */
-    private @Nullable GroupLeader ifChanged(GroupLeader now) {
-        if (now.withoutLease().equals(last)) {
+    private @Nullable T ifChanged(T now) {
+        T state = withoutLease.apply(now);
+        if (state.equals(last)) {
             return null;
         }
-        last = now.withoutLease();
+        last = state;
         return now;
     }
 }

@@ -84,7 +84,22 @@ public final class MurmurClient {
      * While the agent is unreachable, the watch reports that no leader is known and that this agent may not act.
      */
     public SwarmWatch<GroupLeader> watchLeader() {
-        return SwarmWatch.open(requests, new LeaderStates(requests));
+        return SwarmWatch.open(requests, LeaderStates.ofGroup(requests));
+    }
+
+    /**
+     * Returns the leader of the whole swarm, and whether this agent may act as that leader. Call this immediately
+     * before acting, and pass {@link SwarmLeader#token} on as a fencing token.
+     *
+     * @throws MurmurException of kind {@code flat} if the swarm has no leaders
+     */
+    public SwarmLeader swarmLeader() {
+        return SwarmLeader.of(requests.get("/v1/leader?level=top"));
+    }
+
+    /** Watches the leader of the swarm and its lost groups, as {@link #watchLeader} does for the agent's group. */
+    public SwarmWatch<SwarmLeader> watchSwarmLeader() {
+        return SwarmWatch.open(requests, LeaderStates.ofSwarm(requests));
     }
 
     /**

@@ -43,6 +43,21 @@ class LeaderIT {
     }
 
     @Test
+    void theLeaderOfTheOnlyGroupLeadsTheSwarm() throws Exception {
+        try (LocalSwarm swarm = LocalSwarm.withLeader(AGENTS)) {
+            MurmurClient client = swarm.client(acting(swarm));
+            SwarmLeader top = client.swarmLeader();
+            assertTrue(top.acts());
+            assertEquals(client.leader().leader(), top.leader());
+            assertEquals(client.leader().term(), top.token());
+            assertEquals(List.of(), top.lostGroups());
+            try (SwarmWatch<SwarmLeader> watch = client.watchSwarmLeader()) {
+                assertEquals(top.withoutLease(), watch.iterator().next().withoutLease());
+            }
+        }
+    }
+
+    @Test
     void aFlatSwarmHasNoLeader() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1)) {
             MurmurClient client = swarm.client(0);

@@ -7,6 +7,8 @@ public enum HandlerTrigger {
     MEMBER_DEAD,
     MEMBER_LEFT,
     LEADER_CHANGED,
+    GROUP_LOST,
+    GROUP_RESOLVED,
     TROUBLE,
     TROUBLE_ENDED,
     PATTERN,

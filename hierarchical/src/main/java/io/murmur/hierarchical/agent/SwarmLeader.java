@@ -40,10 +40,11 @@ public record SwarmLeader(int level, long group, long leader, SwarmTerm term, lo
             return new SwarmLeader(level, top == null ? 0 : top.group(), leader, known, Long.MIN_VALUE);
         }
         boolean current = terms.isCurrent(own);
+        boolean follows = own.isLed() && !own.leads() && known.value() > 0 && !groups.mayBeDetached();
         return new SwarmLeader(
                 level,
                 top.group(),
-                own.isLed() && (current || !own.leads()) ? own.election().leader() : HardState.NO_MEMBER,
+                current || follows ? own.election().leader() : HardState.NO_MEMBER,
                 current ? own.swarmTerm() : known,
                 current ? own.election().actsUntilNanos() : Long.MIN_VALUE);
     }

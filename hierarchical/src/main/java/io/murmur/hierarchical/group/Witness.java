@@ -22,6 +22,9 @@ import java.util.Map;
 final class Witness {
     private static final int DEPARTURES_MAX = 16;
 
+    /** Stale directories list an abandoned unit for as long as the partitions that caused its end. */
+    private static final long UNIT_SLACK_MILLIS = 600_000;
+
     private final AgentContext local;
     private final ValueInterner interner;
     private final Map<Long, Departure> departures = new LinkedHashMap<>(2);
@@ -75,15 +78,15 @@ final class Witness {
     /**
      * Resolves a lost group if this agent can account for it.
      *
-     * @param slackMillis how long after this agent's departure the loss may have been noticed. A group that is lost
-     *     later had carried on without this agent
+     * @param slackMillis how long after this agent's departure from a level-0 group its loss may have been noticed.
+     *     A group that is lost later had carried on without this agent
      * @return whether the group was resolved although some members are neither back nor listed as dead
      */
     boolean resolve(Loss loss, LostGroups losses, long slackMillis) {
         switch (departures.get(loss.group())) {
             case Dissolved _ -> losses.merge(loss.found());
             case FromUnit left
-            when loss.atMillis() <= left.atMillis + slackMillis -> {
+            when loss.atMillis() <= left.atMillis + UNIT_SLACK_MILLIS -> {
                 replace(loss, left.groups, losses);
                 losses.merge(loss.found());
             }

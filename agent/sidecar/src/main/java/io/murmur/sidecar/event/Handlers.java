@@ -3,7 +3,10 @@ package io.murmur.sidecar.event;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.HandlerTrigger;
 import io.murmur.hierarchical.election.ElectionEvent;
+import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.event.SwarmEvent;
@@ -18,6 +21,7 @@ import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.transport.Addresses;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -102,6 +106,8 @@ public final class Handlers implements Observer, AutoCloseable {
             case Event.EntryApplied applied -> entry(applied.entry());
             case Event.MemberChanged changed when !configured().isEmpty() -> member(changed);
             case TreeEvent.Elected(int level, long _, ElectionEvent election) when level == 0 -> elected(election);
+            case TopEvent.GroupLost(MissingGroup group) -> groupLost(group);
+            case TopEvent.GroupResolved(long group, boolean forgotten) -> groupResolved(group, forgotten);
             default -> {}
         }
     }
@@ -159,6 +165,23 @@ public final class Handlers implements Observer, AutoCloseable {
         fields.put("term", Long.toString(term));
         fields.put("leads", Boolean.toString(id == null));
         trigger(Occurrence.of(HandlerTrigger.LEADER_CHANGED, fields));
+    }
+
+    private void groupLost(MissingGroup lost) {
+        Contact last = lost.last();
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("group", HexFormat.of().toHexDigits(lost.group()));
+        fields.put("sinceMillis", Long.toString(lost.sinceMillis()));
+        fields.put("leaderId", last == null ? "" : HexFormat.of().toHexDigits(last.id()));
+        fields.put("leaderAddress", last == null ? "" : Addresses.text(last.address()));
+        trigger(Occurrence.of(HandlerTrigger.GROUP_LOST, fields));
+    }
+
+    private void groupResolved(long group, boolean forgotten) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("group", HexFormat.of().toHexDigits(group));
+        fields.put("outcome", forgotten ? "forgotten" : "returned");
+        trigger(Occurrence.of(HandlerTrigger.GROUP_RESOLVED, fields));
     }
 
     private void trouble(Troubles.Report report, boolean raised) {

@@ -33,7 +33,11 @@ public enum Trouble {
     /** The swarm has both flat agents and a tree. */
     TOPOLOGY(true),
     /** The agent lacks a key that the swarm has distributed, or cannot save a change of keys. */
-    KEYRING(true);
+    KEYRING(true),
+    /** Groups of the tree are lost, so answers about the swarm are partial. */
+    LOST(true),
+    /** The agent is in no group, or cannot reach the leader of the swarm. */
+    TREE(true);
 
     private final boolean ready;
 

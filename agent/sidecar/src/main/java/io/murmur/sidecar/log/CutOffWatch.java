@@ -7,7 +7,7 @@ import io.murmur.sidecar.node.View;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Detects that an agent is cut off: none of its known members responds, or the tree's root leader is not heard. */
+/** Detects that an agent is cut off: none of its known members responds. */
 final class CutOffWatch {
     private static final Logger LOG = System.getLogger(CutOffWatch.class.getName());
 
@@ -38,11 +38,8 @@ final class CutOffWatch {
 
     private static String reason(View view) {
         Roster roster = view.roster();
-        if (roster.live() <= 1 && roster.any(member -> member.status() == Status.DEAD)) {
-            return "no other member responds; check the network";
-        }
-        return view.tree() != null && view.tree().cutOff()
-                ? "no heartbeat from the root leader; check the network"
+        return roster.live() <= 1 && roster.any(member -> member.status() == Status.DEAD)
+                ? "no other member responds; check the network"
                 : "";
     }
 }

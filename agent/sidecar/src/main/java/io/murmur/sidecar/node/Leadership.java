@@ -1,10 +1,11 @@
 package io.murmur.sidecar.node;
 
+import io.murmur.hierarchical.agent.SwarmLeader;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.election.HardState;
 
 /**
- * The leader of an agent's own group.
+ * The leader of a group.
  *
  * @param group the group's id, or 0 while the agent is in no group
  * @param leader the leader's id, or {@link HardState#NO_MEMBER}
@@ -13,7 +14,14 @@ import io.murmur.hierarchical.election.HardState;
  *     {@link Long#MIN_VALUE} if it is not the acting leader
  */
 public record Leadership(long group, long leader, long term, long actsUntilNanos) {
-    static Leadership of(TreeView tree) {
+    /** Returns the leader of the swarm, with its term within the generation. */
+    public static Leadership ofSwarm(TreeView tree) {
+        SwarmLeader top = tree.leader();
+        return new Leadership(top.group(), top.leader(), top.term().term(), top.actsUntilNanos());
+    }
+
+    /** Returns the leader of the agent's own group. */
+    public static Leadership of(TreeView tree) {
         if (tree.memberships().isEmpty()) {
             return new Leadership(0, HardState.NO_MEMBER, 0, Long.MIN_VALUE);
         }

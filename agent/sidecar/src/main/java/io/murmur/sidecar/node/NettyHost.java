@@ -2,6 +2,7 @@ package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
 import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
@@ -35,7 +36,6 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -320,14 +320,21 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (previous == null || !previous.isCurrent(running, tree)) {
             View now = View.of(running, tree);
             view = now;
-            if (tree != null && previous != null && !Objects.equals(now.leadership(), previous.leadership())) {
+            if (tree != null && previous != null && leadersDiffer(tree, previous.tree())) {
                 leadershipListeners.forEach(Runnable::run);
             }
         }
     }
 
+    private static boolean leadersDiffer(TreeView now, @Nullable TreeView before) {
+        return before == null
+                || !Leadership.of(now).equals(Leadership.of(before))
+                || !now.leader().equals(before.leader())
+                || !now.lost().equals(before.lost());
+    }
+
     /**
-     * Adds a listener that runs on the event loop for every new {@link Leadership}, lease renewals included.
+     * Adds a listener that runs on the event loop whenever a leader, its lease or the lost groups change.
      * Thread-safe.
      */
     void addLeadershipListener(Runnable listener) {
@@ -396,7 +403,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (event instanceof Event.ContentFetched(Hash content, Bytes bytes)) {
             contents.put(content, bytes);
         }
-        if (event instanceof TreeEvent) {
+        if (event instanceof TreeEvent || event instanceof TopEvent) {
             treeCache.invalidate();
         }
         observer.event(event);

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
+import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.protocol.agent.BatchOutcome;
@@ -360,6 +361,11 @@ public final class Node implements AutoCloseable {
     /** Takes a dead member out of service. Completes with whether it is now out of service. */
     public CompletableFuture<Boolean> dismiss(long member) {
         return execute((agent, now) -> agent.dismiss(now, member));
+    }
+
+    /** Forgets a lost group throughout the swarm. Completes with false if it is not lost. */
+    public CompletableFuture<Boolean> forgetGroup(long group) {
+        return execute((agent, now) -> agent.extension() instanceof Hierarchy tree && tree.forgetGroup(now, group));
     }
 
     /** Returns the published questions and results, which stay empty in a swarm without voting. */

@@ -38,6 +38,7 @@ import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.swarm.Counts;
 import io.murmur.sidecar.swarm.MemberRoutes;
 import io.murmur.sidecar.swarm.SwarmRoutes;
+import io.murmur.sidecar.swarm.TreeTroubles;
 import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.voting.DecisionRoutes;
 import io.murmur.sidecar.voting.OwnCredentials;
@@ -116,6 +117,7 @@ final class Features {
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
         Watches watches = add(new Watches(node, feed, keys));
+        add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));

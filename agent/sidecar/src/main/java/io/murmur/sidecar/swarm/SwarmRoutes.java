@@ -9,26 +9,38 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
 import static io.murmur.sidecar.http.ProblemKind.UNCOUNTED;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
+import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.LatestValueStream;
+import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.RequestKeys;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.swarm.MemberDocuments.LostDocument;
 import io.murmur.sidecar.swarm.NetworkDocuments.NetworkDocument;
 import io.murmur.sidecar.swarm.PatternDocuments.PatternsDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The routes for the swarm's size, network, patterns and leaders. */
 public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements Feature {
+    private static final Parameter LEVEL = new Parameter(
+            "level",
+            false,
+            "Whose leader: that of this agent's group, or that of the top of the tree, which leads the swarm.",
+            new Parameter.Choice("group", "top"),
+            "group");
+
     @Override
     public List<Route> routes() {
         return Stream.of(countRoutes(), observationRoutes(), leaderRoutes(new Trees(node)))
@@ -68,27 +80,42 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
                         .summary("Returns this agent's group and the groups above it.")
                         .responds(TreeDocument.class)
                         .problems(FLAT),
-                Route.get("/v1/leader", request -> ApiResponse.json(200, trees.leader()))
-                        .summary("Returns the leader of this agent's group.")
+                Route.get("/v1/leader", request -> ApiResponse.json(200, trees.leader(isTop(request))))
+                        .summary("Returns the leader of this agent's group, or of the swarm.")
+                        .parameters(LEVEL)
                         .responds(LeaderDocument.class)
                         .problems(FLAT),
-                Route.get("/v1/leader/watch", request -> watchLeader(trees))
-                        .summary("Watches the leader of this agent's group, as server-sent events.")
+                Route.get("/v1/leader/watch", request -> watchLeader(trees, isTop(request)))
+                        .summary("Watches the leader of this agent's group, or of the swarm, as server-sent events.")
+                        .parameters(LEVEL)
                         .responds(new Event(
                                 "leader",
-                                "The leader, its term or this agent's right to act changed. The first event is sent immediately.",
+                                "The leader, its term, this agent's right to act or the lost groups changed. The first event is sent immediately.",
                                 LeaderDocument.class))
-                        .problems(FLAT, WATCHERS));
+                        .problems(FLAT, WATCHERS),
+                Route.delete("/v1/groups/{id}", request -> forgetGroup(trees, request))
+                        .role(AccessRole.ADMIN)
+                        .summary("Forgets a lost group, so that the swarm stops waiting for it.")
+                        .responds(LostDocument.class)
+                        .problems(FLAT, NOT_FOUND, NOT_RUNNING));
     }
 
-    private ApiResponse watchLeader(Trees trees) throws ApiException {
-        trees.leadership(); // throws in a flat swarm, which has no leader
+    private static boolean isTop(ApiRequest request) throws ApiException {
+        return request.choice(LEVEL).equals("top");
+    }
+
+    private static ApiResponse forgetGroup(Trees trees, ApiRequest request) throws ApiException {
+        return ApiResponse.json(200, trees.forget(new String(request.key(), StandardCharsets.UTF_8)));
+    }
+
+    private ApiResponse watchLeader(Trees trees, boolean top) throws ApiException {
+        trees.view(); // throws in a flat swarm, which has no leader
         long heartbeatNanos = node.config().api().heartbeat().nanos();
         return LatestValueStream.response(
                 "leader",
                 heartbeatNanos,
                 node::addLeadershipListener,
                 node::removeLeadershipListener,
-                trees::leaderSnapshot);
+                () -> trees.leaderSnapshot(top));
     }
 }

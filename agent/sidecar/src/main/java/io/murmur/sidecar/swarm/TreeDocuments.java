@@ -1,6 +1,7 @@
 package io.murmur.sidecar.swarm;
 
 import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.LostDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +26,20 @@ public final class TreeDocuments {
     }
 
     /**
-     * The leader of the agent's own group.
+     * The leader of the agent's own group or, with {@code level=top}, of the swarm.
      *
      * @param group the id of the group; absent while the agent is in none
      * @param leader absent while no leader is known
      * @param term the fencing token: a later leader of this group has a higher term. Terms of different groups are not
-     *     comparable
+     *     comparable. With {@code level=top}, the second part of the swarm's term, which never decreases
      * @param leads whether this agent is the leader
      * @param acts whether this agent may act as the leader: it holds an unexpired lease granted by a majority
      * @param leaseEndsMillis when the lease expires unless renewed, in milliseconds since the Unix epoch on the agent's
      *     clock; absent if the agent may not act
+     * @param generation with {@code level=top}, the first part of the swarm's term. It increases, in irregular steps,
+     *     whenever another group becomes the top. Each side of a long partition has its own generation and leader
+     * @param token with {@code level=top}, the fencing token: generation and term in one number, ordered like the pair
+     * @param lostGroups with {@code level=top}, the groups that the leader cannot reach
      */
     public record LeaderDocument(
             @Nullable String group,
@@ -42,7 +47,10 @@ public final class TreeDocuments {
             long term,
             boolean leads,
             boolean acts,
-            @Nullable Long leaseEndsMillis) {}
+            @Nullable Long leaseEndsMillis,
+            @Nullable Long generation,
+            @Nullable Long token,
+            @Nullable List<LostDocument> lostGroups) {}
 
     /**
      * Totals for all agents below a group, as known to its leader.

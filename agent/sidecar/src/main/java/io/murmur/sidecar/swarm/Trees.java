@@ -4,6 +4,7 @@ import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.election.ElectionState;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.roster.Member;
@@ -13,9 +14,10 @@ import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.LatestValueStream.Snapshot;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Leadership;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.swarm.MemberDocuments.LostDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.NodeDocument;
@@ -34,52 +36,71 @@ record Trees(Node node) {
         return new ApiException(Problem.of(ProblemKind.FLAT, "swarm.topology is flat"));
     }
 
-    LeaderDocument leader() throws ApiException {
-        return leader(leadership());
-    }
-
-    Leadership leadership() throws ApiException {
-        Leadership leadership = node.view().leadership();
-        if (leadership == null) {
-            throw flat();
-        }
-        return leadership;
-    }
-
-    /**
-     * Returns the leader for a watch, or null in a flat swarm. A renewed lease does not count as a change. The connection's own
-     * timer reports an expired lease, so the event is on time even if the agent hangs.
-     */
-    @Nullable
-    Snapshot leaderSnapshot() {
-        Leadership leadership = node.view().leadership();
-        if (leadership == null) {
-            return null;
-        }
-        LeaderDocument document = leader(leadership);
-        List<?> key = Arrays.asList(document.group(), document.leader(), document.term(), document.acts());
-        return document.acts()
-                ? new Snapshot(document, key, Math.max(0, leadership.actsUntilNanos() - node.nowNanos()))
-                : new Snapshot(document, key);
-    }
-
-    private LeaderDocument leader(Leadership leadership) {
-        boolean acts = leadership.acts(node.nowNanos());
-        return new LeaderDocument(
-                leadership.group() == 0 ? null : Encodings.hex(leadership.group()),
-                leadership.leader() == 0 ? null : document(leadership.leader(), null),
-                leadership.term(),
-                leadership.leader() == node.self().id(),
-                acts,
-                acts ? node.wallMillis(leadership.actsUntilNanos()) : null);
-    }
-
-    TreeDocument tree() throws ApiException {
-        View view = node.view();
-        TreeView tree = view.tree();
+    /** Returns the agent's view of the tree. Throws in a flat swarm, which has no groups or leaders. */
+    TreeView view() throws ApiException {
+        TreeView tree = node.view().tree();
         if (tree == null) {
             throw flat();
         }
+        return tree;
+    }
+
+    /** Returns the leader of the swarm if {@code top}, otherwise that of the agent's group. */
+    LeaderDocument leader(boolean top) throws ApiException {
+        return leader(view(), top);
+    }
+
+    /**
+     * Returns the leader for a watch, or null in a flat swarm. A renewed lease does not count as a change. The
+     * connection's own timer reports an expired lease, so the event is on time even if the agent hangs.
+     */
+    @Nullable
+    Snapshot leaderSnapshot(boolean top) {
+        TreeView tree = node.view().tree();
+        if (tree == null) {
+            return null;
+        }
+        LeaderDocument now = leader(tree, top);
+        List<?> key = Arrays.asList(now.group(), now.leader(), now.term(), now.acts(), now.token(), now.lostGroups());
+        return now.acts()
+                ? new Snapshot(now, key, Math.max(0, leadership(tree, top).actsUntilNanos() - node.nowNanos()))
+                : new Snapshot(now, key);
+    }
+
+    private static Leadership leadership(TreeView tree, boolean top) {
+        return top ? Leadership.ofSwarm(tree) : Leadership.of(tree);
+    }
+
+    private LeaderDocument leader(TreeView tree, boolean top) {
+        Leadership leadership = leadership(tree, top);
+        boolean acts = leadership.acts(node.nowNanos());
+        Descriptor unit = top ? tree.tree().unit(tree.leader().level()) : null;
+        return new LeaderDocument(
+                leadership.group() == 0 ? null : Encodings.hex(leadership.group()),
+                leadership.leader() == 0 ? null : document(leadership.leader(), unit),
+                leadership.term(),
+                leadership.leader() == node.self().id(),
+                acts,
+                acts ? node.wallMillis(leadership.actsUntilNanos()) : null,
+                top ? tree.leader().term().generation() : null,
+                top ? tree.leader().term().value() : null,
+                top ? tree.lost().stream().map(LostDocument::of).toList() : null);
+    }
+
+    /** Forgets a lost group throughout the swarm, and returns what was known of it. */
+    LostDocument forget(String id) throws ApiException {
+        MissingGroup lost = view().lost().stream()
+                .filter(group -> Encodings.hex(group.group()).equalsIgnoreCase(id))
+                .findFirst()
+                .orElse(null);
+        if (lost == null || !Entries.await(node.forgetGroup(lost.group()))) {
+            throw new ApiException(Problem.notFound("no lost group has the id " + id + "; see `murmur doctor`"));
+        }
+        return LostDocument.of(lost);
+    }
+
+    TreeDocument tree() throws ApiException {
+        TreeView tree = view();
         List<GroupDocument> groups = new ArrayList<>();
         int height = Math.max(tree.tree().chain().size(), tree.memberships().size());
         for (int level = 0; level < height; level++) {

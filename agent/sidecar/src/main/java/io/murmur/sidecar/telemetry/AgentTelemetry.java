@@ -172,6 +172,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case QUORUM -> AgentTrouble.QUORUM;
             case PASSPORT -> null; // has its own gauge, which only agents with passports export
             case LEDGER -> null; // has its own gauge, by cause
+            case LOST, TREE -> null; // the metrics of the tree show these
             case TOPOLOGY -> null; // a planned state, which must not fire the alert for troubles
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
         };

@@ -5,6 +5,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
 import io.murmur.sidecar.gather.GatherParameters;
+import io.murmur.sidecar.swarm.MemberDocuments.LostDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import java.time.Duration;
@@ -13,12 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "forget",
         description = {
-            "Remove a dead member that will not return, from any group.",
+            "Remove a dead member that will not return, from any group, or a lost group.",
             "The swarm marks it as left and stops waiting for it. If it does return, it rejoins."
         })
 public final class ForgetCommand extends ApiCommand {
@@ -27,11 +29,21 @@ public final class ForgetCommand extends ApiCommand {
 
     @Parameters(
             paramLabel = "MEMBER",
-            description = "The member's name, id or address, as `murmur members` shows them.")
+            description = "The member's name, id or address, as `murmur members` shows them. With --group, the group's id.")
     private String selector = "";
+
+    @Option(names = "--group", description = "Forget a lost group, as `murmur doctor` shows it.")
+    private boolean group;
 
     @Override
     public Integer call() {
+        if (group) {
+            show(
+                    client().delete("/v1/groups/" + Client.escaped(selector), Map.of()),
+                    LostDocument.class,
+                    (forgotten, out) -> out.println("group " + forgotten.group() + " is forgotten"));
+            return 0;
+        }
         MemberDocument member = choose(candidates());
         show(
                 client().delete("/v1/members/" + member.id(), Map.of()),
