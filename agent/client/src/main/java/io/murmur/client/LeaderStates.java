@@ -37,7 +37,11 @@ final class LeaderStates<T> implements WatchDecoder<T> {
 
     static LeaderStates<SwarmLeader> ofSwarm(AgentRequests requests) {
         return new LeaderStates<>(
-                requests, "/v1/leader/watch?level=top", SwarmLeader::of, SwarmLeader::unknown, SwarmLeader::withoutLease);
+                requests,
+                "/v1/leader/watch?level=top",
+                SwarmLeader::of,
+                SwarmLeader::unknown,
+                SwarmLeader::withoutLease);
     }
 
     @Override

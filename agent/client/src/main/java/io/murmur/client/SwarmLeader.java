@@ -38,7 +38,8 @@ public record SwarmLeader(
     static SwarmLeader of(JsonNode document) {
         GroupLeader top = GroupLeader.of(document);
         List<String> lost = new ArrayList<>();
-        document.path("lostGroups").forEach(group -> lost.add(group.path("group").asText()));
+        document.path("lostGroups")
+                .forEach(group -> lost.add(group.path("group").asText()));
         return new SwarmLeader(
                 top.leader(),
                 top.name(),

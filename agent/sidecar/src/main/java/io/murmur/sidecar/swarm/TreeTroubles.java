@@ -50,7 +50,9 @@ public final class TreeTroubles implements Feature {
     private static String describe(TreeView tree) {
         String cause = tree.memberships().isEmpty()
                 ? "it is in no group"
-                : tree.reach() < 0 ? "its group has no leader" : "its unit at level " + (tree.reach() + 1) + " has no leader";
+                : tree.reach() < 0
+                        ? "its group has no leader"
+                        : "its unit at level " + (tree.reach() + 1) + " has no leader";
         return "this agent is cut off from the leader of the swarm: " + cause + "; check the network";
     }
 

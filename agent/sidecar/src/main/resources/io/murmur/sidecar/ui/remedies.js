@@ -15,6 +15,8 @@ export const REMEDIES = {
   ledger: ['Check which shard lacks a leader, a member or space.', ['ledger', 'status']],
   audit: ['Free disk space, or fix the permissions of the audit file.', ['health']],
   topology: ['Restart the agents that are still flat with swarm.topology: hierarchical, one at a time.', ['doctor']],
+  lost: ['Restart or reconnect the agents of the lost groups. If they are gone for good, run murmur forget --group with each id.', ['doctor']],
+  tree: ['Check the network between this agent and the others. It finds another group or unit by itself.', ['tree']],
   quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],
 };
 

@@ -164,6 +164,7 @@ final class OpenApi {
             case "events/{name}" -> "The name of the event.";
             case "queries/{name}" -> "The name of the query.";
             case "members/{id}" -> "The id of the member, as listed by `GET /v1/members`.";
+            case "groups/{id}" -> "The id of the lost group, as listed by `GET /v1/swarm`.";
             case "keys/{id}" -> "The id of the swarm key, as listed by `GET /v1/keys`.";
             default ->
                 switch (path.substring(path.indexOf('{'))) {

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.Encodings;
-import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
@@ -74,12 +74,15 @@ class SwarmLeaderIT {
     }
 
     private void start(String yaml) {
-        Observer voters = new Observer() { @Override public void event(Event event) {
-            if (event instanceof TreeEvent.Elected(int level, long _, ElectionEvent.Configured(var configuration))
-                    && level == 1) {
-                votersAtTop.set(configuration.members().size());
+        Observer voters = new Observer() {
+            @Override
+            public void event(Event event) {
+                if (event instanceof TreeEvent.Elected(int level, long _, ElectionEvent.Configured(var configuration))
+                        && level == 1) {
+                    votersAtTop.set(configuration.members().size());
+                }
             }
-        }};
+        };
         for (int i = 0; i < 6; i++) {
             swarm.start(swarm.config(TestSwarm.TREE, yaml), voters);
         }
@@ -92,7 +95,10 @@ class SwarmLeaderIT {
         Sidecar leader = awaitLeader();
         LeaderDocument before = top(leader);
         assertNotNull(before.leaseEndsMillis());
-        Sidecar other = swarm.agents().stream().filter(agent -> agent != leader).toList().getLast();
+        Sidecar other = swarm.agents().stream()
+                .filter(agent -> agent != leader)
+                .toList()
+                .getLast();
         Requests.assertProblem(400, Requests.to(other).get("/v1/leader?level=middle"));
         try (Events events = Requests.to(other).events("/v1/leader/watch?level=top", null)) {
             LeaderDocument now = Json.read(events.next().data(), LeaderDocument.class);
@@ -105,7 +111,8 @@ class SwarmLeaderIT {
             }
             assertTrue(now.term() > before.term());
             assertEquals(before.generation(), now.generation());
-            assertNotEquals(Objects.requireNonNull(before.leader()).id(), now.leader().id());
+            assertNotEquals(
+                    Objects.requireNonNull(before.leader()).id(), now.leader().id());
         }
     }
 
@@ -119,13 +126,16 @@ class SwarmLeaderIT {
                 .filter(group -> !group.contains(leader))
                 .findFirst()
                 .orElseThrow();
-        String id = Encodings.hex(Objects.requireNonNull(doomed.getFirst().node().view().leadership()).group());
+        String id = Encodings.hex(
+                Objects.requireNonNull(doomed.getFirst().node().view().leadership())
+                        .group());
         doomed.forEach(agent -> agent.node().kill());
         doomed.forEach(swarm::stop);
 
         for (Sidecar agent : swarm.agents()) {
             Eventually.until(() -> agent.node().troubles().reason(Trouble.LOST).contains(id));
-            assertEquals(List.of(id), lost(agent).stream().map(LostDocument::group).toList());
+            assertEquals(
+                    List.of(id), lost(agent).stream().map(LostDocument::group).toList());
             assertEquals(200, Requests.to(agent).get("/v1/health/ready").statusCode());
         }
         Requests follower = Requests.to(swarm.agents().getLast());
@@ -135,8 +145,10 @@ class SwarmLeaderIT {
             Eventually.until(() -> agent.node().troubles().reason(Trouble.LOST).isEmpty());
             assertEquals(List.of(), lost(agent));
         }
-        Eventually.until(() -> Files.exists(log) && Files.readAllLines(log).size() == 2 * swarm.agents().size());
-        assertEquals(Set.of("group-lost " + id, "group-resolved " + id + " forgotten"), Set.copyOf(Files.readAllLines(log)));
+        Eventually.until(() -> Files.exists(log)
+                && Files.readAllLines(log).size() == 2 * swarm.agents().size());
+        assertEquals(
+                Set.of("group-lost " + id, "group-resolved " + id + " forgotten"), Set.copyOf(Files.readAllLines(log)));
     }
 
     @Test

@@ -29,7 +29,8 @@ public final class ForgetCommand extends ApiCommand {
 
     @Parameters(
             paramLabel = "MEMBER",
-            description = "The member's name, id or address, as `murmur members` shows them. With --group, the group's id.")
+            description =
+                    "The member's name, id or address, as `murmur members` shows them. With --group, the group's id.")
     private String selector = "";
 
     @Option(names = "--group", description = "Forget a lost group, as `murmur doctor` shows it.")

@@ -19,9 +19,7 @@ import picocli.CommandLine.Option;
             "Also shows the term, which can serve as a fencing token. Exits with 1 if there is no leader."
         })
 public final class LeaderCommand extends ApiCommand {
-    @Option(
-            names = "--top",
-            description = "Show the leader of the swarm, with its generation and the lost groups.")
+    @Option(names = "--top", description = "Show the leader of the swarm, with its generation and the lost groups.")
     private boolean top;
 
     @Option(names = "--watch", description = "Print the leader again after each change, until interrupted.")
@@ -68,7 +66,8 @@ public final class LeaderCommand extends ApiCommand {
     }
 
     private static String term(LeaderDocument document) {
-        return (document.generation() == null ? "" : "generation " + document.generation() + ", ") + "term " + document.term();
+        return (document.generation() == null ? "" : "generation " + document.generation() + ", ") + "term "
+                + document.term();
     }
 
     private static String lost(LeaderDocument document) {
