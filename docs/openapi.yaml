@@ -555,6 +555,16 @@ paths:
           description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       security:
         - token:
             - read
@@ -708,6 +718,13 @@ paths:
           description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
       security:
         - token:
             - read
@@ -731,30 +748,6 @@ paths:
         "503":
           $ref: "#/components/responses/Problem"
           description: "`not-running`: The agent is not responding. `uncounted`: The count is unavailable."
-        default:
-          $ref: "#/components/responses/Problem"
-  /v1/members:
-    get:
-      operationId: getMembers
-      summary: Lists the members that this agent knows.
-      parameters:
-        - name: where
-          in: query
-          required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
-          schema:
-            type: string
-      security:
-        - token:
-            - read
-        - {}
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Members"
         default:
           $ref: "#/components/responses/Problem"
   /v1/network:
@@ -789,39 +782,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Patterns"
-        default:
-          $ref: "#/components/responses/Problem"
-  /v1/members/{id}:
-    delete:
-      operationId: deleteMembersById
-      summary: "Forgets a dead member, which then counts as left."
-      parameters:
-        - name: id
-          in: path
-          required: true
-          description: "The id of the member, as listed by `GET /v1/members`."
-          schema:
-            type: string
-      security:
-        - token:
-            - admin
-        - {}
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Member"
-        "404":
-          $ref: "#/components/responses/Problem"
-          description: "`not-found`: Not found."
-        "409":
-          $ref: "#/components/responses/Problem"
-          description: "`not-dead`: The member is not dead."
-        "503":
-          $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/tree:
@@ -890,6 +850,168 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/members:
+    get:
+      operationId: getMembers
+      summary: "Lists the members of the swarm. Without `limit` and `after`, the first page includes all of this agent's group, and the rest of it may be up to a minute old."
+      parameters:
+        - name: where
+          in: query
+          required: false
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          schema:
+            type: string
+        - name: name
+          in: query
+          required: false
+          description: "Selects the members with this name, in any case."
+          schema:
+            type: string
+        - name: id
+          in: query
+          required: false
+          description: "Selects the members with these ids: comma-separated, up to 100."
+          schema:
+            type: string
+        - name: status
+          in: query
+          required: false
+          description: "Selects the members that are `live` (alive or suspect), or `dead`."
+          schema:
+            type: string
+            enum:
+              - any
+              - live
+              - dead
+            default: any
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of items in a page. A page may be shorter although more follow.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 1000
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+        - name: Cache-Control
+          in: header
+          required: false
+          description: "With `no-cache`, the agent asks the other groups again instead of reusing a recent answer."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Members"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/swarm:
+    get:
+      operationId: getSwarm
+      summary: "Returns the size of the swarm, its dead members and lost groups, and what it waits for."
+      parameters:
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+        - name: Cache-Control
+          in: header
+          required: false
+          description: "With `no-cache`, the agent asks the other groups again instead of reusing a recent answer."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Swarm"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/members/{id}:
+    delete:
+      operationId: deleteMembersById
+      summary: "Forgets a dead member of any group, which then counts as left."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The id of the member, as listed by `GET /v1/members`."
+          schema:
+            type: string
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`not-dead`: The member is not dead."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions:
@@ -2412,7 +2534,7 @@ paths:
   /v1/choose:
     get:
       operationId: getChoose
-      summary: Chooses agents for a task. All agents with the same state and members make the same choice.
+      summary: Chooses agents of the swarm for a task. All agents that see the same members and facts make the same choice.
       parameters:
         - name: count
           in: query
@@ -2457,6 +2579,23 @@ paths:
           description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
           schema:
             type: string
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
       security:
         - token:
             - read
@@ -2468,12 +2607,47 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ChosenAgents"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services:
     get:
       operationId: getServices
       summary: Lists the services of the swarm.
+      parameters:
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+        - name: limit
+          in: query
+          required: false
+          description: Requests a page of at most this many items. A page may be shorter although more follow.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
       security:
         - token:
             - read
@@ -2490,7 +2664,7 @@ paths:
   /v1/services/{service}:
     get:
       operationId: getServicesByService
-      summary: Returns the instances of a service.
+      summary: "Returns the instances of a service: the nearest, or with `limit` or `after` all of them in pages."
       parameters:
         - name: service
           in: path
@@ -2533,6 +2707,37 @@ paths:
             minimum: 1
             maximum: 10000
             default: 100
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+        - name: limit
+          in: query
+          required: false
+          description: Requests a page of at most this many items. A page may be shorter although more follow.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
       security:
         - token:
             - read
@@ -2721,6 +2926,58 @@ paths:
           description: "`watchers`: Too many watches."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/targets:
+    get:
+      operationId: getTargets
+      summary: "Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`."
+      parameters:
+        - name: service
+          in: query
+          required: false
+          description: "The service to scrape; may be repeated. Defaults to `murmur-agent`, the agents that set `services.metrics`."
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          schema:
+            type: string
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Target"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`joining`: The agent has not joined its swarm. `partial`: Part of the swarm did not respond."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/services/{service}/beat:
     post:
       operationId: postServicesByServiceBeat
@@ -2748,35 +3005,6 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: Not found."
-        default:
-          $ref: "#/components/responses/Problem"
-  /v1/targets:
-    get:
-      operationId: getTargets
-      summary: "Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`."
-      parameters:
-        - name: service
-          in: query
-          required: false
-          description: "The service to scrape; may be repeated. Defaults to `murmur-agent`, the agents that set `services.metrics`."
-          schema:
-            type: string
-      security:
-        - token:
-            - read
-        - {}
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema:
-                type: array
-                items:
-                  $ref: "#/components/schemas/Target"
-        "503":
-          $ref: "#/components/responses/Problem"
-          description: "`joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/tags:
@@ -2915,7 +3143,40 @@ paths:
   /v1/keys:
     get:
       operationId: getKeys
-      summary: Lists each agent's key numbers.
+      summary: "Lists each agent's key numbers, and counts the agents that have the same."
+      parameters:
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of items in a page. A page may be shorter although more follow.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1000
+            default: 1000
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
       security:
         - token:
             - read
@@ -2927,6 +3188,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Keys"
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -3289,7 +3553,10 @@ components:
           description: the number of candidates
         root:
           type: string
-          description: the root of the state that the choice is based on; agents with the same root and members make the same choice
+          description: "the root of this agent's state; within a flat swarm or a group, agents with the same root and members make the same choice"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: whom the candidates were drawn from; another agent may choose differently if it is partial
     Convergence:
       description: How far an entry has spread.
       type: object
@@ -3310,6 +3577,9 @@ components:
           type: integer
           format: int64
           description: milliseconds since the entry was written
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: "whom the share is of: the swarm, or only this agent's group"
     Count:
       description: "The size of the swarm, and how far it has converged."
       type: object
@@ -3366,7 +3636,51 @@ components:
         holders:
           type: integer
           format: int32
-          description: the number of agents that have that version; absent if the counting agent's swarm root differs from this agent's
+          description: the number of agents that have that version or a later one; absent in a flat swarm
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: whom `holders` covers
+    Coverage:
+      description: The part of the swarm that an answer covers.
+      type: object
+      required:
+        - scope
+        - agents
+        - groups
+        - missingGroups
+        - missingAgents
+        - partial
+        - ageMillis
+      properties:
+        scope:
+          type: string
+          description: "what the answer is about: \"swarm\", or \"group\" if only this agent's group was requested"
+        agents:
+          type: integer
+          format: int32
+          description: "the number of live agents that it covers, whether or not they match the request"
+        groups:
+          type: integer
+          format: int32
+          description: the number of groups that it covers; 1 in a flat swarm
+        missingGroups:
+          type: integer
+          format: int32
+          description: a lower bound of the number of groups that are lost or did not respond
+        missingAgents:
+          type: integer
+          format: int32
+          description: the number of agents that were asked individually and did not respond
+        partial:
+          type: boolean
+          description: whether the answer may lack agents of its scope
+        reason:
+          type: string
+          description: "why it is partial: `missing` groups or agents, a `changing` tree, an agent that is `cut_off` from the top, a `throttled` request, or a filter that is `too_large`; absent if it is whole"
+        ageMillis:
+          type: integer
+          format: int64
+          description: "the age of the oldest part of the answer, at most"
     Deleted:
       description: The result of a bulk delete.
       type: object
@@ -3742,7 +4056,17 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Instance"
-          description: "the instances, nearest first"
+          description: "the instances, nearest first; in a page, by agent id"
+        total:
+          type: integer
+          format: int32
+          description: "the number of matching instances, listed or not; absent if it is unknown"
+        next:
+          type: string
+          description: "the value of `after` for the next page; absent on the last page, and without paging"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: the agents whose instances were searched
     KeyHolder:
       description: The keys of one agent.
       type: object
@@ -3766,11 +4090,32 @@ components:
           items:
             type: string
           description: "its key numbers, four hexadecimal digits each; it encrypts with the first and decrypts with any. Empty if it has not published them, which is normal while the swarm has a single key"
+    KeySet:
+      description: "The live agents that have the same keys, in the same order."
+      type: object
+      required:
+        - keys
+        - agents
+        - example
+      properties:
+        keys:
+          type: array
+          items:
+            type: string
+          description: their key numbers; empty for the agents that have not published them
+        agents:
+          type: integer
+          format: int32
+          description: how many they are
+        example:
+          type: string
+          description: the name of one of them
     Keys:
       description: "The swarm's keys, identified by number. Key material is never returned."
       type: object
       required:
         - agents
+        - total
       properties:
         key:
           type: string
@@ -3779,7 +4124,22 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/KeyHolder"
-          description: "all members that have not left, starting with this agent"
+          description: "the members that have not left, starting with this agent and its group. In a tree, one page of the others follows, and after a change also one agent of each set"
+        total:
+          type: integer
+          format: int32
+          description: the number of agents on all pages
+        next:
+          type: string
+          description: the value of `after` for the next page; absent on the last
+        sets:
+          type: array
+          items:
+            $ref: "#/components/schemas/KeySet"
+          description: "the live agents of the whole answer, counted by their keys"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: whom the answer covers
     Leader:
       description: The leader of the agent's own group.
       type: object
@@ -3914,6 +4274,22 @@ components:
           items:
             type: string
           description: one line for each health problem; empty only if all replicas of all shards are caught up
+    Legacy:
+      description: Evidence that the swarm still has agents of an earlier kind.
+      type: object
+      required:
+        - kind
+        - witness
+      properties:
+        kind:
+          type: string
+          description: "`old_release` for release 0.2 or older, or `flat` while the swarm becomes a tree"
+        witness:
+          type: string
+          description: the id of an agent that is in contact with one
+        agent:
+          type: string
+          description: the id of that one; absent unless this agent is the witness
     Lock:
       description: "A lock, semaphore or leader key."
       type: object
@@ -3939,8 +4315,25 @@ components:
           type: integer
           format: int32
           description: how many sessions wait for it
+    Lost:
+      description: A group or unit that has stopped responding.
+      type: object
+      required:
+        - group
+        - sinceMillis
+      properties:
+        group:
+          type: string
+          description: its id
+        sinceMillis:
+          type: integer
+          format: int64
+          description: "when it was declared lost, in milliseconds since the Unix epoch"
+        address:
+          type: string
+          description: the gossip address of its last leader; absent if unknown
     Member:
-      description: "A member of the swarm, as this agent sees it."
+      description: A member of the swarm.
       type: object
       required:
         - id
@@ -3978,22 +4371,36 @@ components:
           additionalProperties:
             type: string
           description: "its tags, by name; absent if it has none, and in watches"
+        group:
+          type: string
+          description: "the id of the group that lists it; absent in a flat swarm, and outside lists of members"
     Members:
-      description: The members that this agent knows.
+      description: A page of members.
       type: object
       required:
         - members
         - live
+        - total
       properties:
         members:
           type: array
           items:
             $ref: "#/components/schemas/Member"
-          description: "all of them, including this agent"
+          description: "in a flat swarm and in this agent's group, also those that have left"
         live:
           type: integer
           format: int32
-          description: the number that are alive or suspect
+          description: "the number of matching members that are alive or suspect, on all pages"
+        total:
+          type: integer
+          format: int32
+          description: "the number of matching members, on all pages"
+        next:
+          type: string
+          description: the value of `after` for the next page; absent on the last one
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: whom the page covers
     Network:
       description: An agent's network observations and protocol settings. `murmur sim --like` simulates such a swarm.
       type: object
@@ -4200,6 +4607,8 @@ components:
         - name
         - answered
         - answers
+        - matching
+        - oneIn
       properties:
         name:
           type: string
@@ -4207,7 +4616,7 @@ components:
         asked:
           type: integer
           format: int32
-          description: the number of agents expected to respond; absent if this agent does not know them all
+          description: "the number of agents expected to respond; absent if the count is partial, or a tree was sampled"
         answered:
           type: integer
           format: int32
@@ -4217,6 +4626,17 @@ components:
           items:
             $ref: "#/components/schemas/Reply"
           description: "the responses, sorted by agent name"
+        matching:
+          type: integer
+          format: int32
+          description: "the number of live agents that the query is for, within the coverage"
+        oneIn:
+          type: integer
+          format: int32
+          description: "one in this many of them was asked to respond; 1 unless they are more than 1,000"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: whom the count of agents covers
     Question:
       description: "A question, and its result if it has one."
       type: object
@@ -4320,7 +4740,7 @@ components:
       properties:
         agent:
           type: string
-          description: the agent's name; absent if it is in another group
+          description: the agent's name; absent if its group did not respond to the request for names
         id:
           type: string
           description: the agent's id
@@ -4445,6 +4865,12 @@ components:
           items:
             $ref: "#/components/schemas/Service"
           description: "the services, sorted by name"
+        next:
+          type: string
+          description: the value of `after` for the next page; absent on the last page
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: the agents whose services are listed
     Session:
       description: An open session.
       type: object
@@ -4614,6 +5040,42 @@ components:
           type: integer
           format: int64
           description: the age of the oldest observation
+    Swarm:
+      description: An overview of the swarm.
+      type: object
+      required:
+        - dead
+        - deadMembers
+        - cutOff
+        - lostGroups
+        - waitsFor
+        - coverage
+      properties:
+        dead:
+          type: integer
+          format: int32
+          description: the number of dead members in the groups that responded
+        deadMembers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Member"
+          description: up to five of them
+        cutOff:
+          type: boolean
+          description: whether this agent has no contact with a leader of the highest group
+        lostGroups:
+          type: array
+          items:
+            $ref: "#/components/schemas/Lost"
+          description: "the groups that have stopped responding, and have not been forgotten"
+        waitsFor:
+          type: array
+          items:
+            $ref: "#/components/schemas/Legacy"
+          description: the kinds of agent that have yet to be upgraded or restarted
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: "the number of live agents and groups, and whether some are missing"
     Tags:
       description: The tags of an agent.
       type: object
