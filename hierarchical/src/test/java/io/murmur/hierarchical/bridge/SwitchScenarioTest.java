@@ -178,6 +178,25 @@ class SwitchScenarioTest {
     }
 
     @Test
+    void theLastFlatAgentBlocksCollectionAfterItsDeathUntilItIsReplaced() {
+        MixedSwarm mixed = flat(5, FLAT, 12);
+        IntStream.range(0, 4).forEach(agent -> mixed.restart(agent, TREE, 4));
+        mixed.holds("settling", 5, _ -> true);
+        mixed.swarm.crash(4);
+        mixed.swarm.delete(0, "deleted");
+        mixed.holds(
+                "no tombstone is collected",
+                4 * RETENTION_SECONDS,
+                at -> mixed.swarm.agent(at).state().watermark() == 0);
+
+        mixed.replace(4, 0);
+        mixed.awaitAll(
+                "it is collected",
+                4 * RETENTION_SECONDS,
+                at -> mixed.swarm.agent(at).state().watermark() > 0);
+    }
+
+    @Test
     void aTreeIsNotFoundedWithEntriesThatWereDeletedMeanwhile() {
         MixedSwarm mixed = flat(5, FLAT, 7);
         put(mixed, 0, "deleted");

@@ -18,6 +18,8 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
 import io.murmur.protocol.host.TreeLinks;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
@@ -82,6 +84,16 @@ public final class MixedSwarm {
         swarm.join(seeds);
         awaitReady(index);
         return index;
+    }
+
+    /** Starts a tree agent with a new identity, and the name and address of a stopped one. */
+    public void replace(int stopped, int... seeds) {
+        int index = swarm.size();
+        Member before = Swarm.member(stopped);
+        prepare(index, Kind.TREE);
+        swarm.join(
+                new Member(Scene.id(index), before.address(), 0, Status.ALIVE, before.name()), before.address(), seeds);
+        awaitReady(index);
     }
 
     /** Stops an agent after it has left. */
