@@ -45,6 +45,8 @@ attributes:
         - {id: telemetry, value: telemetry, brief: The telemetry receiver does not accept the agent's exports., stability: development}
         - {id: api, value: api, brief: "The API's token file, certificate or audit log has a problem.", stability: development}
         - {id: quorum, value: quorum, brief: The voters cannot decide. Reported once the agent knows of voters., stability: development}
+        - {id: keyring, value: keyring, brief: The agent cannot apply the swarm's last change of keys. Reported only while that lasts., stability: development}
+        - {id: tree, value: tree, brief: "The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.
@@ -60,6 +62,87 @@ attributes:
         - {id: succeeded, value: succeeded, brief: It exited with code 0., stability: development}
         - {id: failed, value: failed, brief: "It failed to start, timed out or exited with another code.", stability: development}
         - {id: dropped, value: dropped, brief: "It was not run, because the queue was full.", stability: development}
+  - key: murmur.handler.trigger
+    stability: development
+    brief: What triggered a handler.
+    type:
+      members:
+        - {id: member_joined, value: member_joined, brief: A member joined., stability: development}
+        - {id: member_returned, value: member_returned, brief: A dead or departed member returned., stability: development}
+        - {id: member_dead, value: member_dead, brief: A member was declared dead., stability: development}
+        - {id: member_left, value: member_left, brief: A member left., stability: development}
+        - {id: leader_changed, value: leader_changed, brief: The leader changed., stability: development}
+        - {id: group_lost, value: group_lost, brief: A group was lost., stability: development}
+        - {id: group_resolved, value: group_resolved, brief: A lost group returned or was forgotten., stability: development}
+        - {id: trouble, value: trouble, brief: A trouble began., stability: development}
+        - {id: trouble_ended, value: trouble_ended, brief: A trouble ended., stability: development}
+        - {id: pattern, value: pattern, brief: A pattern was detected., stability: development}
+        - {id: event, value: event, brief: An event arrived., stability: development}
+        - {id: query, value: query, brief: A query arrived., stability: development}
+  - key: murmur.handler.exit_code
+    type: int
+    stability: development
+    brief: The exit code of a handler's command.
+    examples: [0, 1]
+  - key: murmur.service.label
+    type: string
+    stability: development
+    brief: "The name of a service, followed in a check by the instance's ID if it has its own."
+    examples: ["web"]
+  - key: murmur.check.kind
+    stability: development
+    brief: How a service's health is checked.
+    type:
+      members:
+        - {id: http, value: http, brief: An HTTP request., stability: development}
+        - {id: tcp, value: tcp, brief: A TCP connection., stability: development}
+        - {id: command, value: command, brief: A command., stability: development}
+  - key: murmur.query.outcome
+    stability: development
+    brief: How a query ended at the agent that sent it.
+    type:
+      members:
+        - {id: complete, value: complete, brief: Every expected agent responded., stability: development}
+        - {id: incomplete, value: incomplete, brief: Some expected agents did not respond in time., stability: development}
+        - {id: uncounted, value: uncounted, brief: "The number of agents to expect was unknown, so the query ran until its timeout.", stability: development}
+  - key: murmur.query.response.count
+    type: int
+    stability: development
+    brief: The number of responses to a query.
+    examples: [12]
+  - key: murmur.query.responder
+    stability: development
+    brief: What produced the response to a query.
+    type:
+      members:
+        - {id: handler, value: handler, brief: A configured handler., stability: development}
+        - {id: built_in, value: built_in, brief: The agent itself., stability: development}
+  - key: murmur.lock.operation
+    stability: development
+    brief: An operation on a lock or semaphore of the ledger.
+    type:
+      members:
+        - {id: acquire, value: acquire, brief: "An acquisition, including the wait.", stability: development}
+        - {id: release, value: release, brief: A release., stability: development}
+  - key: murmur.lock.outcome
+    stability: development
+    brief: The outcome of an operation on a lock.
+    type:
+      members:
+        - {id: acquired, value: acquired, brief: The session holds the lock., stability: development}
+        - {id: held, value: held, brief: Other sessions held the lock until the wait ended., stability: development}
+        - {id: released, value: released, brief: The session released the lock., stability: development}
+        - {id: not_held, value: not_held, brief: The session did not hold the lock that it tried to release., stability: development}
+        - {id: failed, value: failed, brief: "The ledger rejected the request, or did not respond.", stability: development}
+  - key: murmur.keyring.step
+    stability: development
+    brief: A step in changing the swarm's keys.
+    type:
+      members:
+        - {id: add, value: add, brief: A new key is distributed., stability: development}
+        - {id: share, value: share, brief: An existing key is distributed., stability: development}
+        - {id: use, value: use, brief: A key becomes the primary., stability: development}
+        - {id: remove, value: remove, brief: A key is removed., stability: development}
   - key: murmur.dns.outcome
     stability: development
     brief: The outcome of a DNS query.
@@ -267,6 +350,15 @@ attributes:
         - {id: listing, value: listing, brief: "A group joined the unit that it leads, or has new nodes.", stability: development}
         - {id: referral, value: referral, brief: It redirected a joining agent., stability: development}
         - {id: clock, value: clock, brief: "Its system clock, or the skew from other members, changed.", stability: development}
+        - {id: group_lost, value: group_lost, brief: It learned that a group is lost., stability: development}
+        - {id: group_returned, value: group_returned, brief: It learned that a lost group has returned., stability: development}
+        - {id: group_forgotten, value: group_forgotten, brief: It learned that a lost group was forgotten., stability: development}
+        - {id: generation, value: generation, brief: It began a generation as the swarm's leader., stability: development}
+        - {id: dissolution, value: dissolution, brief: It dissolved a top unit that had a single group., stability: development}
+        - {id: legacy, value: legacy, brief: "It learned that the swarm has legacy agents, or has none left.", stability: development}
+        - {id: subscription, value: subscription, brief: A subscription to a service changed., stability: development}
+        - {id: facts, value: facts, brief: "It dropped facts of former members, or wrote its own again.", stability: development}
+        - {id: owners, value: owners, brief: It declared owners of expiring keys gone., stability: development}
   - key: murmur.clock.change
     stability: development
     brief: What happened to an agent's clock.
@@ -354,6 +446,12 @@ attributes:
         - {id: loss, value: loss, brief: A group in that unit timed out., stability: development}
         - {id: abandonment, value: abandonment, brief: "It abandoned its parent unit, which cannot elect a leader.", stability: development}
         - {id: referral, value: referral, brief: It redirected a joining agent., stability: development}
+        - {id: group_lost, value: group_lost, brief: It learned that a group anywhere in the swarm is lost., stability: development}
+        - {id: group_returned, value: group_returned, brief: It learned that a lost group has returned., stability: development}
+        - {id: group_forgotten, value: group_forgotten, brief: It learned that a lost group was forgotten., stability: development}
+        - {id: generation, value: generation, brief: It began a generation as the swarm's leader., stability: development}
+        - {id: dissolution, value: dissolution, brief: It dissolved a top unit that had a single group., stability: development}
+        - {id: legacy, value: legacy, brief: "It learned that the swarm has legacy agents, or has none left.", stability: development}
   - key: murmur.count.outcome
     stability: development
     brief: The outcome of counting the swarm.
@@ -362,6 +460,108 @@ attributes:
         - {id: whole, value: whole, brief: The count covers the entire swarm., stability: development}
         - {id: partial, value: partial, brief: The count covers part of the swarm., stability: development}
         - {id: unanswered, value: unanswered, brief: No leader responded., stability: development}
+  - key: murmur.gather.kind
+    stability: development
+    brief: What a gather asks every group.
+    type:
+      members:
+        - {id: members, value: members, brief: A page of members., stability: development}
+        - {id: best, value: best, brief: The best agents for a task., stability: development}
+        - {id: tally, value: tally, brief: The number of members by status or by keys., stability: development}
+        - {id: holders, value: holders, brief: The number of agents that have an entry., stability: development}
+        - {id: forget, value: forget, brief: To forget a dead member., stability: development}
+        - {id: services, value: services, brief: A page of service names., stability: development}
+        - {id: instances, value: instances, brief: A page of a service's instances., stability: development}
+        - {id: other, value: other, brief: Any other question., stability: development}
+  - key: murmur.gather.outcome
+    stability: development
+    brief: How a gather ended.
+    type:
+      members:
+        - {id: whole, value: whole, brief: The answer covers the entire swarm., stability: development}
+        - {id: partial, value: partial, brief: "Some groups or agents are missing, or the tree is changing.", stability: development}
+        - {id: cut_off, value: cut_off, brief: The top did not respond in time., stability: development}
+        - {id: throttled, value: throttled, brief: Too many gathers were running., stability: development}
+        - {id: too_large, value: too_large, brief: The question does not fit into a datagram., stability: development}
+  - key: murmur.coverage.agents
+    type: int
+    stability: development
+    brief: The number of live agents that an answer covers.
+    examples: [1200]
+  - key: murmur.coverage.groups
+    type: int
+    stability: development
+    brief: The number of groups that an answer covers.
+    examples: [9]
+  - key: murmur.coverage.missing_groups
+    type: int
+    stability: development
+    brief: The number of groups and units that are lost or did not respond.
+    examples: [0, 1]
+  - key: murmur.coverage.missing_agents
+    type: int
+    stability: development
+    brief: The number of agents that were asked individually and did not respond.
+    examples: [0, 3]
+  - key: murmur.lookup.outcome
+    stability: development
+    brief: What the index's answer about a service stands for.
+    type:
+      members:
+        - {id: whole, value: whole, brief: "It is current, and covers the entire swarm.", stability: development}
+        - {id: partial, value: partial, brief: "It is current, but some groups are missing.", stability: development}
+        - {id: stale, value: stale, brief: "The top is unreachable, so distant instances are the last known ones.", stability: development}
+        - {id: unknown, value: unknown, brief: "The top has never responded, so distant instances are unknown.", stability: development}
+  - key: murmur.lookup.instance.count
+    type: int
+    stability: development
+    brief: "The number of a service's instances, healthy or not."
+    examples: [40]
+  - key: murmur.subscription.change
+    stability: development
+    brief: What happened to a subscription to a service.
+    type:
+      members:
+        - {id: updated, value: updated, brief: It received another answer., stability: development}
+        - {id: expired, value: expired, brief: "It ended, because nobody looked the service up.", stability: development}
+        - {id: evicted, value: evicted, brief: "It ended early, to make room for another.", stability: development}
+        - {id: refused, value: refused, brief: "The agent, as a leader, ignored another agent's subscription, because it has too many.", stability: development}
+  - key: murmur.swarm.generation
+    type: int
+    stability: development
+    brief: "The generation of the swarm's leader, which increases when another group becomes the top."
+    examples: [2]
+  - key: murmur.legacy.kind
+    stability: development
+    brief: Why an agent is a legacy agent.
+    type:
+      members:
+        - {id: old_release, value: old_release, brief: It runs release 0.1 or 0.2., stability: development}
+        - {id: flat, value: flat, brief: "It is still flat, in a swarm that is becoming a tree.", stability: development}
+  - key: murmur.legacy.state
+    stability: development
+    brief: Whether the swarm has legacy agents of a kind.
+    type:
+      members:
+        - {id: present, value: present, brief: It has at least one., stability: development}
+        - {id: gone, value: gone, brief: It has none left., stability: development}
+  - key: murmur.fact.action
+    stability: development
+    brief: "What an agent did with facts: the entries with a member's tags, services, load and keys."
+    type:
+      members:
+        - {id: dropped, value: dropped, brief: It removed those of agents that are not in its group., stability: development}
+        - {id: rewritten, value: rewritten, brief: "It wrote its own again, because its group may lack them.", stability: development}
+  - key: murmur.fact.count
+    type: int
+    stability: development
+    brief: The number of facts that were dropped or rewritten.
+    examples: [3]
+  - key: murmur.owner.count
+    type: int
+    stability: development
+    brief: The number of owners of expiring keys that were declared gone.
+    examples: [1]
   - key: murmur.question.id
     type: string
     stability: development

@@ -153,3 +153,25 @@ events:
         requirement_level: required
       - ref: murmur.group.level
         requirement_level: required
+  - name: murmur.group.dissolution
+    stability: development
+    requirement_level: recommended
+    brief: "The agent dissolved the top unit that it leads, which had a single group."
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.group.id
+        requirement_level: required
+      - ref: murmur.group.level
+        requirement_level: required
+  - name: murmur.leader.generation
+    stability: development
+    requirement_level: recommended
+    brief: The agent began a generation as the swarm's leader.
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.group.id
+        requirement_level: required
+      - ref: murmur.group.level
+        requirement_level: required
+      - ref: murmur.swarm.generation
+        requirement_level: required

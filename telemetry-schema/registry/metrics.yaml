@@ -317,7 +317,7 @@ metrics:
   - name: murmur.agent.troubles
     stability: development
     requirement_level: recommended
-    brief: Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup.
+    brief: Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup, except where the trouble states otherwise.
     instrument: gauge
     unit: "{trouble}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.agent.trouble]}}}
@@ -437,6 +437,96 @@ metrics:
     attributes:
       - ref: murmur.count.outcome
         requirement_level: required
+  - name: murmur.hierarchy.lost_groups
+    stability: development
+    requirement_level: recommended
+    brief: Number of lost groups and units in the whole swarm. Reported only while there are any.
+    instrument: gauge
+    unit: "{group}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.swarm.legacy
+    stability: development
+    requirement_level: recommended
+    brief: "One series, with the value 1, for each kind of legacy agent that the swarm has."
+    instrument: gauge
+    unit: "{kind}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.legacy.kind]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.legacy.kind
+        requirement_level: required
+  - name: murmur.gathers
+    stability: development
+    requirement_level: recommended
+    brief: "Number of gathers that the agent started. In the basic set, a series appears with its first gather."
+    instrument: counter
+    unit: "{gather}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.gather.outcome]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.outcome
+        requirement_level: required
+  - name: murmur.gather.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the gathers that the agent started.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.kind
+        requirement_level: required
+  - name: murmur.lookups
+    stability: development
+    requirement_level: recommended
+    brief: "Number of service lookups that went to the index, each of which starts a subscription."
+    instrument: counter
+    unit: "{lookup}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.lookup.outcome
+        requirement_level: required
+  - name: murmur.lookup.duration
+    stability: development
+    requirement_level: recommended
+    brief: Time from subscribing to a service until the index's first answer.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+  - name: murmur.subscription.changes
+    stability: development
+    requirement_level: recommended
+    brief: "Number of changes of subscriptions to services, after their first answer."
+    instrument: counter
+    unit: "{change}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.subscription.change
+        requirement_level: required
+  - name: murmur.facts
+    stability: development
+    requirement_level: recommended
+    brief: Number of facts that the agent dropped or rewrote.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.fact.action
+        requirement_level: required
+  - name: murmur.owner.expirations
+    stability: development
+    requirement_level: recommended
+    brief: Number of owners of expiring keys that the agent declared gone for the whole swarm.
+    instrument: counter
+    unit: "{agent}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
   - name: murmur.multicast.jobs
     stability: development
     requirement_level: recommended
@@ -568,6 +658,79 @@ metrics:
     attributes:
       - ref: murmur.handler.outcome
         requirement_level: required
+  - name: murmur.handler.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of handlers' commands, excluding their time in the queue."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.handler.trigger
+        requirement_level: required
+  - name: murmur.check.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the health checks of the agent's services.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.check.kind
+        requirement_level: required
+      - ref: murmur.service.health
+        requirement_level: required
+  - name: murmur.query.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of the queries that the agent sent, until the last response or the timeout."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.outcome
+        requirement_level: required
+  - name: murmur.query.response.duration
+    stability: development
+    requirement_level: recommended
+    brief: Time from receiving a query to responding to it.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.responder
+        requirement_level: required
+  - name: murmur.lock.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of operations on locks, including the wait for other holders."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.lock.operation
+        requirement_level: required
+      - ref: murmur.lock.outcome
+        requirement_level: required
+  - name: murmur.keyring.change.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the changes of the swarm's keys that were requested at the agent.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.keyring.step
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the change was rejected.
   - name: murmur.dns.answers
     stability: development
     requirement_level: recommended

@@ -208,6 +208,30 @@ spans:
       - ref: murmur.leader.resignation.reason
         requirement_level:
           conditionally_required: If the change concerns leadership.
+      - ref: murmur.swarm.generation
+        requirement_level:
+          conditionally_required: If a generation began.
+      - ref: murmur.legacy.kind
+        requirement_level:
+          conditionally_required: If the change concerns legacy agents.
+      - ref: murmur.legacy.state
+        requirement_level:
+          conditionally_required: If the change concerns legacy agents.
+      - ref: murmur.subscription.change
+        requirement_level:
+          conditionally_required: If the change concerns a subscription.
+      - ref: murmur.service.label
+        requirement_level:
+          conditionally_required: If the subscription is the agent's own.
+      - ref: murmur.fact.action
+        requirement_level:
+          conditionally_required: If the change concerns facts.
+      - ref: murmur.fact.count
+        requirement_level:
+          conditionally_required: If the change concerns facts.
+      - ref: murmur.owner.count
+        requirement_level:
+          conditionally_required: If owners were declared gone.
   - type: murmur.election.internal
     kind: internal
     stability: development
@@ -259,6 +283,125 @@ spans:
       - ref: error.type
         requirement_level:
           conditionally_required: If no leader responded.
+  - type: murmur.gather.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A question to every group, at the agent that asked it."
+    name: {note: "gather {murmur.gather.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.kind
+        requirement_level: required
+      - ref: murmur.gather.outcome
+        requirement_level: required
+      - ref: murmur.coverage.agents
+        requirement_level: required
+      - ref: murmur.coverage.groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_agents
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the gather was cut off or throttled or too large.
+  - type: murmur.lookup.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A service lookup in the index, from the subscription to its first answer."
+    name: {note: "lookup"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.service.label
+        requirement_level: required
+      - ref: murmur.lookup.outcome
+        requirement_level: required
+      - ref: murmur.lookup.instance.count
+        requirement_level: required
+      - ref: murmur.coverage.agents
+        requirement_level: required
+      - ref: murmur.coverage.groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_groups
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the top did not respond.
+  - type: murmur.check.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: A health check of one of the agent's services.
+    name: {note: "check {murmur.check.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.check.kind
+        requirement_level: required
+      - ref: murmur.service.label
+        requirement_level: required
+      - ref: murmur.service.health
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the service is unhealthy.
+  - type: murmur.handler.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A handler's run. For an event or query, a child of the span in which the agent wrote or received it."
+    name: {note: "handler {murmur.handler.trigger}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.handler.trigger
+        requirement_level: required
+      - ref: murmur.handler.outcome
+        requirement_level: required
+      - ref: murmur.handler.exit_code
+        requirement_level:
+          conditionally_required: If the command exited.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the run failed or was dropped.
+  - type: murmur.query.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A query at the agent that sent it; a child of the request's span, and linked to the span that created the query's entry."
+    name: {note: "query"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.outcome
+        requirement_level: required
+      - ref: murmur.query.response.count
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If expected responses are missing.
+  - type: murmur.query.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: The response to a query; a child of the span in which the agent wrote or received the query.
+    name: {note: "query"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.responder
+        requirement_level: required
+  - type: murmur.keyring.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A change of the swarm's keys, including the wait for all agents; a child of the request's span."
+    name: {note: "keys {murmur.keyring.step}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.keyring.step
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the change was rejected.
   - type: murmur.vote.internal
     kind: internal
     stability: development
@@ -305,3 +448,18 @@ spans:
         requirement_level: required
       - ref: murmur.ledger.shard
         requirement_level: required
+  - type: murmur.lock.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: An operation on a lock or semaphore of the ledger; a child of the request's span.
+    name: {note: "lock {murmur.lock.operation}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.lock.operation
+        requirement_level: required
+      - ref: murmur.lock.outcome
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the request failed.

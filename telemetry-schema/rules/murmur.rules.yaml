@@ -59,6 +59,46 @@ groups:
         annotations:
           summary: "Leaders in swarm {{ $labels.murmur_swarm_name }} keep stepping down."
           description: "Leaders are losing their leases. Check for packet loss within groups, and for slow agents (`MurmurAgentSlow`)."
+      - alert: MurmurGroupLost
+        expr: "max by (job, murmur_swarm_name) (murmur_hierarchy_lost_groups) > 0"
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Swarm {{ $labels.murmur_swarm_name }} has lost contact with whole groups of agents. Lost groups: {{ $value }}."
+          description: "`./murmur doctor` lists them. Restart their agents, or repair the network. If a group will not return, remove it: `./murmur forget --group ID`."
+      - alert: MurmurNoSwarmLeader
+        expr: "sum by (job, murmur_swarm_name) (murmur_agent_troubles{murmur_agent_trouble=\"tree\"}) > 0"
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} agents in swarm {{ $labels.murmur_swarm_name }} cannot reach the swarm's leader, so their answers cover only part of the swarm."
+          description: "The *Overview* dashboard names them, and `./murmur health` on one of them shows the cause. Check firewalls and routes between groups, and restart dead agents."
+      - alert: MurmurGathersPartial
+        expr: "sum by (job, murmur_swarm_name) (rate(murmur_gathers_total{murmur_gather_outcome=~\"partial|cut_off\"}[5m])) / sum by (job, murmur_swarm_name) (rate(murmur_gathers_total[5m])) > 0.5 unless on (job, murmur_swarm_name) (murmur_hierarchy_lost_groups > 0 or murmur_swarm_legacy)"
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the answers about swarm {{ $labels.murmur_swarm_name }} cover only part of it, although no group is lost."
+          description: "`./murmur doctor` shows what is missing. Check for packet loss between groups and for slow leaders (`MurmurAgentSlow`), or give the requests a longer `--within`."
+      - alert: MurmurGathersThrottled
+        expr: "sum by (job, murmur_swarm_name) (rate(murmur_gathers_total{murmur_gather_outcome=\"throttled\"}[5m])) > 0"
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Swarm {{ $labels.murmur_swarm_name }} gets more swarm-wide requests than it can serve, so some answers cover only one group."
+          description: "`murmur_gathers_total` shows which agents ask. Make their applications poll `members`, `choose` and `count --key` less often, or use `--group`."
+      - alert: MurmurSwitchUnfinished
+        expr: "max by (job, murmur_swarm_name) (murmur_swarm_legacy{murmur_legacy_kind=\"flat\"}) > 0"
+        for: 360m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Swarm {{ $labels.murmur_swarm_name }} has had both flat agents and a tree for six hours."
+          description: "Restart the remaining flat agents with `swarm.topology: hierarchical`. `./murmur doctor` shows where they were seen."
       - alert: MurmurGossipStopped
         expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_gossip_rounds_total[45s])) == 0 and on (job, instance) murmur_membership_size{murmur_member_state=\"alive\"} > 1 unless on (job, instance) murmur_agent_troubles{murmur_agent_trouble=\"identity\"} > 0"
         for: 45s
@@ -83,6 +123,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) receives datagrams encrypted with a key that it does not have."
           description: "`./murmur health` on this agent shows the sender's address. If the sender is one of your agents, give it the same `security.keys` and `swarm.id`, and restart it."
+      - alert: MurmurKeyringBehind
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"keyring\"}) > 0"
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot apply the swarm's last change of keys, which holds up the rotation."
+          description: "`./murmur health` on this agent shows the cause. Give it the key file of an agent that has the change, and run `./murmur reload`."
       - alert: MurmurSeedsSilent
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"seeds\"}) > 0"
         for: 1m

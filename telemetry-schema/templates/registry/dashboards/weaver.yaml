@@ -235,6 +235,10 @@ params:
               nothing: None
               queries: [{expr: 'topk(20, max by (murmur.swarm.name, murmur.group.id) (murmur.group.leaders{AGENTS, murmur.group.id=~"$group"}) == 0)', legend: "{{murmur_group_id}}"}, {expr: '4 * SILENCE', legend: all groups}]
             - {title: Leader resignations, kind: timeseries, width: 6, queries: [{expr: 'sum(increase(murmur.leader.resignations{AGENTS}NOW) OF_GROUP)', legend: leaders}]}
+        - title: The whole tree
+          panels:
+            - {title: Lost groups, kind: timeseries, width: 12, nothing: None, description: "`murmur doctor` lists them.", queries: [{expr: 'max by (murmur.swarm.name) (murmur.hierarchy.lost_groups{murmur.swarm.name=~"$swarm"})', legend: "{{murmur_swarm_name}}"}]}
+            - {title: Gathers, kind: timeseries, width: 12, unit: ops, nothing: None, description: Requests to every group. Only a whole answer covers the swarm., queries: [{expr: 'sum by (murmur.gather.outcome) (rate(murmur.gathers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_gather_outcome}}"}]}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
@@ -267,6 +271,15 @@ params:
                 - {expr: 'sum(rate(murmur.multicast.entries{AGENTS}NOW) OF_GROUP)', legend: entries}
                 - {expr: 'sum(rate(murmur.multicast.announcements{AGENTS}NOW) OF_GROUP)', legend: announcements}
                 - {expr: 'sum(rate(murmur.multicast.abandonments{AGENTS}NOW) OF_GROUP)', legend: abandoned}
+            - {title: Gather duration, kind: timeseries, width: 12, unit: s, nothing: No gathers, times: 'murmur.gather.duration_bucket{AGENTS}'}
+            - title: Service lookups in the index
+              description: A repeated lookup is answered locally, and is not counted. Evicted or refused subscriptions mean that too many services are looked up.
+              kind: timeseries
+              width: 12
+              unit: ops
+              queries:
+                - {expr: 'sum by (murmur.lookup.outcome) (rate(murmur.lookups{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_lookup_outcome}}"}
+                - {expr: 'sum by (murmur.subscription.change) (rate(murmur.subscription.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_subscription_change}}"}
 
     - uid: murmur-decisions
       file: decisions

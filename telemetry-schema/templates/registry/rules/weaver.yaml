@@ -106,6 +106,48 @@ params:
       summary: "Leaders in swarm SWARM keep stepping down."
       description: "Leaders are losing their leases. Check for packet loss within groups, and for slow agents (`MurmurAgentSlow`)."
 
+    # Every agent knows the lost groups, so fire one alert per swarm. A group that is restarted returns within the minute.
+    - alert: MurmurGroupLost
+      expr: max by (SWARM) (murmur.hierarchy.lost_groups) > 0
+      for: 1m
+      severity: critical
+      summary: "Swarm SWARM has lost contact with whole groups of agents. Lost groups: {{ $value }}."
+      description: "`./murmur doctor` lists them. Restart their agents, or repair the network. If a group will not return, remove it: `./murmur forget --group ID`."
+      more: "Until then, answers about the swarm are partial, and tombstones are not [collected](../internals/protocol/deletions.md). In a partition, each side reports the groups of the other."
+
+    # A tree replaces a failed top within seconds, and refounds a leaderless group within about a minute.
+    - alert: MurmurNoSwarmLeader
+      expr: sum by (SWARM) (murmur.agent.troubles{murmur.agent.trouble="tree"}) > 0
+      for: 2m
+      severity: critical
+      summary: "{{ $value }} agents in swarm SWARM cannot reach the swarm's leader, so their answers cover only part of the swarm."
+      description: "The *Overview* dashboard names them, and `./murmur health` on one of them shows the cause. Check firewalls and routes between groups, and restart dead agents."
+
+    # Lost groups and an unfinished switch have their own alerts. Occasional partial answers are normal while a tree changes.
+    - alert: MurmurGathersPartial
+      expr: >-
+        sum by (SWARM) (rate(murmur.gathers{murmur.gather.outcome=~"partial|cut_off"}[5m])) / sum by (SWARM) (rate(murmur.gathers[5m])) > 0.5
+        unless on (SWARM) (murmur.hierarchy.lost_groups > 0 or murmur.swarm.legacy)
+      for: 15m
+      severity: warning
+      summary: "{{ $value | humanizePercentage }} of the answers about swarm SWARM cover only part of it, although no group is lost."
+      description: "`./murmur doctor` shows what is missing. Check for packet loss between groups and for slow leaders (`MurmurAgentSlow`), or give the requests a longer `--within`."
+
+    - alert: MurmurGathersThrottled
+      expr: sum by (SWARM) (rate(murmur.gathers{murmur.gather.outcome="throttled"}[5m])) > 0
+      for: 15m
+      severity: warning
+      summary: "Swarm SWARM gets more swarm-wide requests than it can serve, so some answers cover only one group."
+      description: "`murmur_gathers_total` shows which agents ask. Make their applications poll `members`, `choose` and `count --key` less often, or use `--group`."
+
+    # Long enough for a rolling restart.
+    - alert: MurmurSwitchUnfinished
+      expr: max by (SWARM) (murmur.swarm.legacy{murmur.legacy.kind="flat"}) > 0
+      for: 360m
+      severity: warning
+      summary: "Swarm SWARM has had both flat agents and a tree for six hours."
+      description: "Restart the remaining flat agents with `swarm.topology: hierarchical`. `./murmur doctor` shows where they were seen."
+
     # A lone agent has no peer to gossip with, and one of two agents with the same identity stops gossiping on purpose.
     - alert: MurmurGossipStopped
       expr: >-
@@ -133,6 +175,13 @@ params:
       severity: warning
       summary: "Agent AGENT receives datagrams encrypted with a key that it does not have."
       description: "`./murmur health` on this agent shows the sender's address. If the sender is one of your agents, give it the same `security.keys` and `swarm.id`, and restart it."
+
+    - alert: MurmurKeyringBehind
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="keyring"}) > 0
+      for: 1m
+      severity: warning
+      summary: "Agent AGENT cannot apply the swarm's last change of keys, which holds up the rotation."
+      description: "`./murmur health` on this agent shows the cause. Give it the key file of an agent that has the change, and run `./murmur reload`."
 
     - alert: MurmurSeedsSilent
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="seeds"}) > 0

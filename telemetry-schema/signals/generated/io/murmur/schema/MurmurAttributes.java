@@ -83,6 +83,9 @@ public final class MurmurAttributes {
     /** What changed in an agent or in its view of the swarm. */
     public static final AttributeKey<String> CHANGE_TYPE = AttributeKey.stringKey("murmur.change.type");
 
+    /** How a service's health is checked. */
+    public static final AttributeKey<String> CHECK_KIND = AttributeKey.stringKey("murmur.check.kind");
+
     /** What happened to an agent's clock. */
     public static final AttributeKey<String> CLOCK_CHANGE = AttributeKey.stringKey("murmur.clock.change");
 
@@ -94,6 +97,18 @@ public final class MurmurAttributes {
 
     /** The outcome of counting the swarm. */
     public static final AttributeKey<String> COUNT_OUTCOME = AttributeKey.stringKey("murmur.count.outcome");
+
+    /** The number of live agents that an answer covers. */
+    public static final AttributeKey<Long> COVERAGE_AGENTS = AttributeKey.longKey("murmur.coverage.agents");
+
+    /** The number of groups that an answer covers. */
+    public static final AttributeKey<Long> COVERAGE_GROUPS = AttributeKey.longKey("murmur.coverage.groups");
+
+    /** The number of agents that were asked individually and did not respond. */
+    public static final AttributeKey<Long> COVERAGE_MISSING_AGENTS = AttributeKey.longKey("murmur.coverage.missing_agents");
+
+    /** The number of groups and units that are lost or did not respond. */
+    public static final AttributeKey<Long> COVERAGE_MISSING_GROUPS = AttributeKey.longKey("murmur.coverage.missing_groups");
 
     /** The outcome of a DNS query. */
     public static final AttributeKey<String> DNS_OUTCOME = AttributeKey.stringKey("murmur.dns.outcome");
@@ -125,6 +140,18 @@ public final class MurmurAttributes {
     /** The outcome of a digest exchange that the agent initiated. */
     public static final AttributeKey<String> EXCHANGE_OUTCOME = AttributeKey.stringKey("murmur.exchange.outcome");
 
+    /** What an agent did with facts: the entries with a member's tags, services, load and keys. */
+    public static final AttributeKey<String> FACT_ACTION = AttributeKey.stringKey("murmur.fact.action");
+
+    /** The number of facts that were dropped or rewritten. */
+    public static final AttributeKey<Long> FACT_COUNT = AttributeKey.longKey("murmur.fact.count");
+
+    /** What a gather asks every group. */
+    public static final AttributeKey<String> GATHER_KIND = AttributeKey.stringKey("murmur.gather.kind");
+
+    /** How a gather ended. */
+    public static final AttributeKey<String> GATHER_OUTCOME = AttributeKey.stringKey("murmur.gather.outcome");
+
     /** The number of peers contacted in a gossip round. */
     public static final AttributeKey<Long> GOSSIP_CONTACT_COUNT = AttributeKey.longKey("murmur.gossip.contact.count");
 
@@ -146,11 +173,20 @@ public final class MurmurAttributes {
     /** The number of members in the group. */
     public static final AttributeKey<Long> GROUP_SIZE = AttributeKey.longKey("murmur.group.size");
 
+    /** The exit code of a handler's command. */
+    public static final AttributeKey<Long> HANDLER_EXIT_CODE = AttributeKey.longKey("murmur.handler.exit_code");
+
     /** The outcome of a handler's command. */
     public static final AttributeKey<String> HANDLER_OUTCOME = AttributeKey.stringKey("murmur.handler.outcome");
 
+    /** What triggered a handler. */
+    public static final AttributeKey<String> HANDLER_TRIGGER = AttributeKey.stringKey("murmur.handler.trigger");
+
     /** A change to the tree's structure that an agent made or observed. */
     public static final AttributeKey<String> HIERARCHY_CHANGE = AttributeKey.stringKey("murmur.hierarchy.change");
+
+    /** A step in changing the swarm's keys. */
+    public static final AttributeKey<String> KEYRING_STEP = AttributeKey.stringKey("murmur.keyring.step");
 
     /** Why a leader stepped down. */
     public static final AttributeKey<String> LEADER_RESIGNATION_REASON = AttributeKey.stringKey("murmur.leader.resignation.reason");
@@ -164,6 +200,24 @@ public final class MurmurAttributes {
     /** The number of a ledger shard, from 0 to 63. */
     public static final AttributeKey<Long> LEDGER_SHARD = AttributeKey.longKey("murmur.ledger.shard");
 
+    /** Why an agent is a legacy agent. */
+    public static final AttributeKey<String> LEGACY_KIND = AttributeKey.stringKey("murmur.legacy.kind");
+
+    /** Whether the swarm has legacy agents of a kind. */
+    public static final AttributeKey<String> LEGACY_STATE = AttributeKey.stringKey("murmur.legacy.state");
+
+    /** An operation on a lock or semaphore of the ledger. */
+    public static final AttributeKey<String> LOCK_OPERATION = AttributeKey.stringKey("murmur.lock.operation");
+
+    /** The outcome of an operation on a lock. */
+    public static final AttributeKey<String> LOCK_OUTCOME = AttributeKey.stringKey("murmur.lock.outcome");
+
+    /** The number of a service's instances, healthy or not. */
+    public static final AttributeKey<Long> LOOKUP_INSTANCE_COUNT = AttributeKey.longKey("murmur.lookup.instance.count");
+
+    /** What the index's answer about a service stands for. */
+    public static final AttributeKey<String> LOOKUP_OUTCOME = AttributeKey.stringKey("murmur.lookup.outcome");
+
     /** A member's state before the change. */
     public static final AttributeKey<String> MEMBER_PREVIOUS_STATE = AttributeKey.stringKey("murmur.member.previous_state");
 
@@ -175,6 +229,9 @@ public final class MurmurAttributes {
 
     /** The agent's action in multicasting updates through the tree. */
     public static final AttributeKey<String> MULTICAST_STEP = AttributeKey.stringKey("murmur.multicast.step");
+
+    /** The number of owners of expiring keys that were declared gone. */
+    public static final AttributeKey<Long> OWNER_COUNT = AttributeKey.longKey("murmur.owner.count");
 
     /** The number of agents involved in a pattern. */
     public static final AttributeKey<Long> PATTERN_AGENTS = AttributeKey.longKey("murmur.pattern.agents");
@@ -197,6 +254,15 @@ public final class MurmurAttributes {
     /** The outcome of a failure detector probe. */
     public static final AttributeKey<String> PROBE_OUTCOME = AttributeKey.stringKey("murmur.probe.outcome");
 
+    /** How a query ended at the agent that sent it. */
+    public static final AttributeKey<String> QUERY_OUTCOME = AttributeKey.stringKey("murmur.query.outcome");
+
+    /** What produced the response to a query. */
+    public static final AttributeKey<String> QUERY_RESPONDER = AttributeKey.stringKey("murmur.query.responder");
+
+    /** The number of responses to a query. */
+    public static final AttributeKey<Long> QUERY_RESPONSE_COUNT = AttributeKey.longKey("murmur.query.response.count");
+
     /** The question's ID, which is the hash of its text, in hexadecimal. */
     public static final AttributeKey<String> QUESTION_ID = AttributeKey.stringKey("murmur.question.id");
 
@@ -209,11 +275,20 @@ public final class MurmurAttributes {
     /** The result of a service's last health check. */
     public static final AttributeKey<String> SERVICE_HEALTH = AttributeKey.stringKey("murmur.service.health");
 
+    /** The name of a service, followed in a check by the instance's ID if it has its own. */
+    public static final AttributeKey<String> SERVICE_LABEL = AttributeKey.stringKey("murmur.service.label");
+
     /** The outcome of merging a received entry. */
     public static final AttributeKey<String> STATE_MERGE_OUTCOME = AttributeKey.stringKey("murmur.state.merge.outcome");
 
     /** The number of tombstones removed in one collection. */
     public static final AttributeKey<Long> STATE_TOMBSTONE_COUNT = AttributeKey.longKey("murmur.state.tombstone.count");
+
+    /** What happened to a subscription to a service. */
+    public static final AttributeKey<String> SUBSCRIPTION_CHANGE = AttributeKey.stringKey("murmur.subscription.change");
+
+    /** The generation of the swarm's leader, which increases when another group becomes the top. */
+    public static final AttributeKey<Long> SWARM_GENERATION = AttributeKey.longKey("murmur.swarm.generation");
 
     /** The name of the swarm that the agent belongs to. */
     public static final AttributeKey<String> SWARM_NAME = AttributeKey.stringKey("murmur.swarm.name");
@@ -399,7 +474,11 @@ public final class MurmurAttributes {
         /** The API's token file, certificate or audit log has a problem. */
         API("api"),
         /** The voters cannot decide. Reported once the agent knows of voters. */
-        QUORUM("quorum");
+        QUORUM("quorum"),
+        /** The agent cannot apply the swarm's last change of keys. Reported only while that lasts. */
+        KEYRING("keyring"),
+        /** The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts. */
+        TREE("tree");
 
         private final String value;
 
@@ -456,11 +535,50 @@ public final class MurmurAttributes {
         /** It redirected a joining agent. */
         REFERRAL("referral"),
         /** Its system clock, or the skew from other members, changed. */
-        CLOCK("clock");
+        CLOCK("clock"),
+        /** It learned that a group is lost. */
+        GROUP_LOST("group_lost"),
+        /** It learned that a lost group has returned. */
+        GROUP_RETURNED("group_returned"),
+        /** It learned that a lost group was forgotten. */
+        GROUP_FORGOTTEN("group_forgotten"),
+        /** It began a generation as the swarm's leader. */
+        GENERATION("generation"),
+        /** It dissolved a top unit that had a single group. */
+        DISSOLUTION("dissolution"),
+        /** It learned that the swarm has legacy agents, or has none left. */
+        LEGACY("legacy"),
+        /** A subscription to a service changed. */
+        SUBSCRIPTION("subscription"),
+        /** It dropped facts of former members, or wrote its own again. */
+        FACTS("facts"),
+        /** It declared owners of expiring keys gone. */
+        OWNERS("owners");
 
         private final String value;
 
         ChangeType(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** How a service's health is checked. */
+    public enum CheckKind {
+        /** An HTTP request. */
+        HTTP("http"),
+        /** A TCP connection. */
+        TCP("tcp"),
+        /** A command. */
+        COMMAND("command");
+
+        private final String value;
+
+        CheckKind(String value) {
             this.value = value;
         }
 
@@ -629,6 +747,81 @@ public final class MurmurAttributes {
         }
     }
 
+    /** What an agent did with facts: the entries with a member's tags, services, load and keys. */
+    public enum FactAction {
+        /** It removed those of agents that are not in its group. */
+        DROPPED("dropped"),
+        /** It wrote its own again, because its group may lack them. */
+        REWRITTEN("rewritten");
+
+        private final String value;
+
+        FactAction(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** What a gather asks every group. */
+    public enum GatherKind {
+        /** A page of members. */
+        MEMBERS("members"),
+        /** The best agents for a task. */
+        BEST("best"),
+        /** The number of members by status or by keys. */
+        TALLY("tally"),
+        /** The number of agents that have an entry. */
+        HOLDERS("holders"),
+        /** To forget a dead member. */
+        FORGET("forget"),
+        /** A page of service names. */
+        SERVICES("services"),
+        /** A page of a service's instances. */
+        INSTANCES("instances"),
+        /** Any other question. */
+        OTHER("other");
+
+        private final String value;
+
+        GatherKind(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** How a gather ended. */
+    public enum GatherOutcome {
+        /** The answer covers the entire swarm. */
+        WHOLE("whole"),
+        /** Some groups or agents are missing, or the tree is changing. */
+        PARTIAL("partial"),
+        /** The top did not respond in time. */
+        CUT_OFF("cut_off"),
+        /** Too many gathers were running. */
+        THROTTLED("throttled"),
+        /** The question does not fit into a datagram. */
+        TOO_LARGE("too_large");
+
+        private final String value;
+
+        GatherOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** The outcome of a handler's command. */
     public enum HandlerOutcome {
         /** It exited with code 0. */
@@ -641,6 +834,45 @@ public final class MurmurAttributes {
         private final String value;
 
         HandlerOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** What triggered a handler. */
+    public enum HandlerTrigger {
+        /** A member joined. */
+        MEMBER_JOINED("member_joined"),
+        /** A dead or departed member returned. */
+        MEMBER_RETURNED("member_returned"),
+        /** A member was declared dead. */
+        MEMBER_DEAD("member_dead"),
+        /** A member left. */
+        MEMBER_LEFT("member_left"),
+        /** The leader changed. */
+        LEADER_CHANGED("leader_changed"),
+        /** A group was lost. */
+        GROUP_LOST("group_lost"),
+        /** A lost group returned or was forgotten. */
+        GROUP_RESOLVED("group_resolved"),
+        /** A trouble began. */
+        TROUBLE("trouble"),
+        /** A trouble ended. */
+        TROUBLE_ENDED("trouble_ended"),
+        /** A pattern was detected. */
+        PATTERN("pattern"),
+        /** An event arrived. */
+        EVENT("event"),
+        /** A query arrived. */
+        QUERY("query");
+
+        private final String value;
+
+        HandlerTrigger(String value) {
             this.value = value;
         }
 
@@ -667,11 +899,46 @@ public final class MurmurAttributes {
         /** It abandoned its parent unit, which cannot elect a leader. */
         ABANDONMENT("abandonment"),
         /** It redirected a joining agent. */
-        REFERRAL("referral");
+        REFERRAL("referral"),
+        /** It learned that a group anywhere in the swarm is lost. */
+        GROUP_LOST("group_lost"),
+        /** It learned that a lost group has returned. */
+        GROUP_RETURNED("group_returned"),
+        /** It learned that a lost group was forgotten. */
+        GROUP_FORGOTTEN("group_forgotten"),
+        /** It began a generation as the swarm's leader. */
+        GENERATION("generation"),
+        /** It dissolved a top unit that had a single group. */
+        DISSOLUTION("dissolution"),
+        /** It learned that the swarm has legacy agents, or has none left. */
+        LEGACY("legacy");
 
         private final String value;
 
         HierarchyChange(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** A step in changing the swarm's keys. */
+    public enum KeyringStep {
+        /** A new key is distributed. */
+        ADD("add"),
+        /** An existing key is distributed. */
+        SHARE("share"),
+        /** A key becomes the primary. */
+        USE("use"),
+        /** A key is removed. */
+        REMOVE("remove");
+
+        private final String value;
+
+        KeyringStep(String value) {
             this.value = value;
         }
 
@@ -722,6 +989,111 @@ public final class MurmurAttributes {
         private final String value;
 
         LedgerCause(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** Why an agent is a legacy agent. */
+    public enum LegacyKind {
+        /** It runs release 0.1 or 0.2. */
+        OLD_RELEASE("old_release"),
+        /** It is still flat, in a swarm that is becoming a tree. */
+        FLAT("flat");
+
+        private final String value;
+
+        LegacyKind(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** Whether the swarm has legacy agents of a kind. */
+    public enum LegacyState {
+        /** It has at least one. */
+        PRESENT("present"),
+        /** It has none left. */
+        GONE("gone");
+
+        private final String value;
+
+        LegacyState(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** An operation on a lock or semaphore of the ledger. */
+    public enum LockOperation {
+        /** An acquisition, including the wait. */
+        ACQUIRE("acquire"),
+        /** A release. */
+        RELEASE("release");
+
+        private final String value;
+
+        LockOperation(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** The outcome of an operation on a lock. */
+    public enum LockOutcome {
+        /** The session holds the lock. */
+        ACQUIRED("acquired"),
+        /** Other sessions held the lock until the wait ended. */
+        HELD("held"),
+        /** The session released the lock. */
+        RELEASED("released"),
+        /** The session did not hold the lock that it tried to release. */
+        NOT_HELD("not_held"),
+        /** The ledger rejected the request, or did not respond. */
+        FAILED("failed");
+
+        private final String value;
+
+        LockOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** What the index's answer about a service stands for. */
+    public enum LookupOutcome {
+        /** It is current, and covers the entire swarm. */
+        WHOLE("whole"),
+        /** It is current, but some groups are missing. */
+        PARTIAL("partial"),
+        /** The top is unreachable, so distant instances are the last known ones. */
+        STALE("stale"),
+        /** The top has never responded, so distant instances are unknown. */
+        UNKNOWN("unknown");
+
+        private final String value;
+
+        LookupOutcome(String value) {
             this.value = value;
         }
 
@@ -867,6 +1239,46 @@ public final class MurmurAttributes {
         }
     }
 
+    /** How a query ended at the agent that sent it. */
+    public enum QueryOutcome {
+        /** Every expected agent responded. */
+        COMPLETE("complete"),
+        /** Some expected agents did not respond in time. */
+        INCOMPLETE("incomplete"),
+        /** The number of agents to expect was unknown, so the query ran until its timeout. */
+        UNCOUNTED("uncounted");
+
+        private final String value;
+
+        QueryOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** What produced the response to a query. */
+    public enum QueryResponder {
+        /** A configured handler. */
+        HANDLER("handler"),
+        /** The agent itself. */
+        BUILT_IN("built_in");
+
+        private final String value;
+
+        QueryResponder(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** The result of a question. */
     public enum QuestionOutcome {
         /** A quorum of voters made the same choice. */
@@ -950,6 +1362,29 @@ public final class MurmurAttributes {
         private final String value;
 
         StateMergeOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** What happened to a subscription to a service. */
+    public enum SubscriptionChange {
+        /** It received another answer. */
+        UPDATED("updated"),
+        /** It ended, because nobody looked the service up. */
+        EXPIRED("expired"),
+        /** It ended early, to make room for another. */
+        EVICTED("evicted"),
+        /** The agent, as a leader, ignored another agent's subscription, because it has too many. */
+        REFUSED("refused");
+
+        private final String value;
+
+        SubscriptionChange(String value) {
             this.value = value;
         }
 
@@ -1240,13 +1675,18 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "tree"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
-        static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock"), Stability.DEVELOPMENT);
+        static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners"), Stability.DEVELOPMENT);
+        static final Attribute CHECK_KIND = new Attribute(MurmurAttributes.CHECK_KIND, List.of("http", "tcp", "command"), Stability.DEVELOPMENT);
         static final Attribute CLOCK_CHANGE = new Attribute(MurmurAttributes.CLOCK_CHANGE, List.of("slept", "set", "differs", "agrees"), Stability.DEVELOPMENT);
         static final Attribute CONTENT_FETCH_OUTCOME = new Attribute(MurmurAttributes.CONTENT_FETCH_OUTCOME, List.of("fetched", "missing"), Stability.DEVELOPMENT);
         static final Attribute CONTENT_HASH = new Attribute(MurmurAttributes.CONTENT_HASH, List.of(), Stability.DEVELOPMENT);
         static final Attribute COUNT_OUTCOME = new Attribute(MurmurAttributes.COUNT_OUTCOME, List.of("whole", "partial", "unanswered"), Stability.DEVELOPMENT);
+        static final Attribute COVERAGE_AGENTS = new Attribute(MurmurAttributes.COVERAGE_AGENTS, List.of(), Stability.DEVELOPMENT);
+        static final Attribute COVERAGE_GROUPS = new Attribute(MurmurAttributes.COVERAGE_GROUPS, List.of(), Stability.DEVELOPMENT);
+        static final Attribute COVERAGE_MISSING_AGENTS = new Attribute(MurmurAttributes.COVERAGE_MISSING_AGENTS, List.of(), Stability.DEVELOPMENT);
+        static final Attribute COVERAGE_MISSING_GROUPS = new Attribute(MurmurAttributes.COVERAGE_MISSING_GROUPS, List.of(), Stability.DEVELOPMENT);
         static final Attribute DNS_OUTCOME = new Attribute(MurmurAttributes.DNS_OUTCOME, List.of("found", "empty", "refused"), Stability.DEVELOPMENT);
         static final Attribute ELECTION_STEP = new Attribute(MurmurAttributes.ELECTION_STEP, List.of("asked", "stood", "won", "lease_began", "stepped_down", "handed_over", "followed", "voted", "configured", "removed"), Stability.DEVELOPMENT);
         static final Attribute ELECTION_TERM = new Attribute(MurmurAttributes.ELECTION_TERM, List.of(), Stability.DEVELOPMENT);
@@ -1257,6 +1697,10 @@ public final class MurmurAttributes {
         static final Attribute EXCHANGE_COUNT = new Attribute(MurmurAttributes.EXCHANGE_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute EXCHANGE_ID = new Attribute(MurmurAttributes.EXCHANGE_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute EXCHANGE_OUTCOME = new Attribute(MurmurAttributes.EXCHANGE_OUTCOME, List.of("same", "different", "unanswered"), Stability.DEVELOPMENT);
+        static final Attribute FACT_ACTION = new Attribute(MurmurAttributes.FACT_ACTION, List.of("dropped", "rewritten"), Stability.DEVELOPMENT);
+        static final Attribute FACT_COUNT = new Attribute(MurmurAttributes.FACT_COUNT, List.of(), Stability.DEVELOPMENT);
+        static final Attribute GATHER_KIND = new Attribute(MurmurAttributes.GATHER_KIND, List.of("members", "best", "tally", "holders", "forget", "services", "instances", "other"), Stability.DEVELOPMENT);
+        static final Attribute GATHER_OUTCOME = new Attribute(MurmurAttributes.GATHER_OUTCOME, List.of("whole", "partial", "cut_off", "throttled", "too_large"), Stability.DEVELOPMENT);
         static final Attribute GOSSIP_CONTACT_COUNT = new Attribute(MurmurAttributes.GOSSIP_CONTACT_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute GOSSIP_ENTRY_COUNT = new Attribute(MurmurAttributes.GOSSIP_ENTRY_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute GOSSIP_HOP_COUNT = new Attribute(MurmurAttributes.GOSSIP_HOP_COUNT, List.of(), Stability.DEVELOPMENT);
@@ -1264,16 +1708,26 @@ public final class MurmurAttributes {
         static final Attribute GROUP_LEVEL = new Attribute(MurmurAttributes.GROUP_LEVEL, List.of(), Stability.DEVELOPMENT);
         static final Attribute GROUP_PREVIOUS_ID = new Attribute(MurmurAttributes.GROUP_PREVIOUS_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute GROUP_SIZE = new Attribute(MurmurAttributes.GROUP_SIZE, List.of(), Stability.DEVELOPMENT);
+        static final Attribute HANDLER_EXIT_CODE = new Attribute(MurmurAttributes.HANDLER_EXIT_CODE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HANDLER_OUTCOME = new Attribute(MurmurAttributes.HANDLER_OUTCOME, List.of("succeeded", "failed", "dropped"), Stability.DEVELOPMENT);
-        static final Attribute HIERARCHY_CHANGE = new Attribute(MurmurAttributes.HIERARCHY_CHANGE, List.of("regrouping", "division", "merger", "listing", "update", "loss", "abandonment", "referral"), Stability.DEVELOPMENT);
+        static final Attribute HANDLER_TRIGGER = new Attribute(MurmurAttributes.HANDLER_TRIGGER, List.of("member_joined", "member_returned", "member_dead", "member_left", "leader_changed", "group_lost", "group_resolved", "trouble", "trouble_ended", "pattern", "event", "query"), Stability.DEVELOPMENT);
+        static final Attribute HIERARCHY_CHANGE = new Attribute(MurmurAttributes.HIERARCHY_CHANGE, List.of("regrouping", "division", "merger", "listing", "update", "loss", "abandonment", "referral", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy"), Stability.DEVELOPMENT);
+        static final Attribute KEYRING_STEP = new Attribute(MurmurAttributes.KEYRING_STEP, List.of("add", "share", "use", "remove"), Stability.DEVELOPMENT);
         static final Attribute LEADER_RESIGNATION_REASON = new Attribute(MurmurAttributes.LEADER_RESIGNATION_REASON, List.of("lease_ended", "higher_term", "handed_over", "left"), Stability.DEVELOPMENT);
         static final Attribute LEDGER_CAUSE = new Attribute(MurmurAttributes.LEDGER_CAUSE, List.of("not_founded", "other_ledger", "no_leader", "degraded", "storage", "nearly_full"), Stability.DEVELOPMENT);
         static final Attribute LEDGER_INDEX = new Attribute(MurmurAttributes.LEDGER_INDEX, List.of(), Stability.DEVELOPMENT);
         static final Attribute LEDGER_SHARD = new Attribute(MurmurAttributes.LEDGER_SHARD, List.of(), Stability.DEVELOPMENT);
+        static final Attribute LEGACY_KIND = new Attribute(MurmurAttributes.LEGACY_KIND, List.of("old_release", "flat"), Stability.DEVELOPMENT);
+        static final Attribute LEGACY_STATE = new Attribute(MurmurAttributes.LEGACY_STATE, List.of("present", "gone"), Stability.DEVELOPMENT);
+        static final Attribute LOCK_OPERATION = new Attribute(MurmurAttributes.LOCK_OPERATION, List.of("acquire", "release"), Stability.DEVELOPMENT);
+        static final Attribute LOCK_OUTCOME = new Attribute(MurmurAttributes.LOCK_OUTCOME, List.of("acquired", "held", "released", "not_held", "failed"), Stability.DEVELOPMENT);
+        static final Attribute LOOKUP_INSTANCE_COUNT = new Attribute(MurmurAttributes.LOOKUP_INSTANCE_COUNT, List.of(), Stability.DEVELOPMENT);
+        static final Attribute LOOKUP_OUTCOME = new Attribute(MurmurAttributes.LOOKUP_OUTCOME, List.of("whole", "partial", "stale", "unknown"), Stability.DEVELOPMENT);
         static final Attribute MEMBER_PREVIOUS_STATE = new Attribute(MurmurAttributes.MEMBER_PREVIOUS_STATE, List.of("alive", "suspect", "dead", "left"), Stability.DEVELOPMENT);
         static final Attribute MEMBER_STATE = new Attribute(MurmurAttributes.MEMBER_STATE, List.of("alive", "suspect", "dead", "left"), Stability.DEVELOPMENT);
         static final Attribute MESSAGE_FAMILY = new Attribute(MurmurAttributes.MESSAGE_FAMILY, List.of("election", "multicast", "tree"), Stability.DEVELOPMENT);
         static final Attribute MULTICAST_STEP = new Attribute(MurmurAttributes.MULTICAST_STEP, List.of("carried", "announced", "abandoned"), Stability.DEVELOPMENT);
+        static final Attribute OWNER_COUNT = new Attribute(MurmurAttributes.OWNER_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute PATTERN_AGENTS = new Attribute(MurmurAttributes.PATTERN_AGENTS, List.of(), Stability.DEVELOPMENT);
         static final Attribute PATTERN_KIND = new Attribute(MurmurAttributes.PATTERN_KIND, List.of("lockstep", "cascade", "convergence", "split", "anomaly", "herding"), Stability.DEVELOPMENT);
         static final Attribute PATTERN_SUBJECT = new Attribute(MurmurAttributes.PATTERN_SUBJECT, List.of(), Stability.DEVELOPMENT);
@@ -1281,12 +1735,18 @@ public final class MurmurAttributes {
         static final Attribute PEER_NAME = new Attribute(MurmurAttributes.PEER_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute PEER_ZONE = new Attribute(MurmurAttributes.PEER_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute PROBE_OUTCOME = new Attribute(MurmurAttributes.PROBE_OUTCOME, List.of("direct", "indirect", "failed"), Stability.DEVELOPMENT);
+        static final Attribute QUERY_OUTCOME = new Attribute(MurmurAttributes.QUERY_OUTCOME, List.of("complete", "incomplete", "uncounted"), Stability.DEVELOPMENT);
+        static final Attribute QUERY_RESPONDER = new Attribute(MurmurAttributes.QUERY_RESPONDER, List.of("handler", "built_in"), Stability.DEVELOPMENT);
+        static final Attribute QUERY_RESPONSE_COUNT = new Attribute(MurmurAttributes.QUERY_RESPONSE_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute QUESTION_ID = new Attribute(MurmurAttributes.QUESTION_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute QUESTION_OUTCOME = new Attribute(MurmurAttributes.QUESTION_OUTCOME, List.of("decided", "no_quorum", "cancelled"), Stability.DEVELOPMENT);
         static final Attribute QUESTION_STATE = new Attribute(MurmurAttributes.QUESTION_STATE, List.of("answering", "due"), Stability.DEVELOPMENT);
         static final Attribute SERVICE_HEALTH = new Attribute(MurmurAttributes.SERVICE_HEALTH, List.of("healthy", "unhealthy"), Stability.DEVELOPMENT);
+        static final Attribute SERVICE_LABEL = new Attribute(MurmurAttributes.SERVICE_LABEL, List.of(), Stability.DEVELOPMENT);
         static final Attribute STATE_MERGE_OUTCOME = new Attribute(MurmurAttributes.STATE_MERGE_OUTCOME, List.of("applied", "duplicate", "stale", "behind_watermark", "ahead_of_time", "forged", "too_large", "full", "out_of_scope"), Stability.DEVELOPMENT);
         static final Attribute STATE_TOMBSTONE_COUNT = new Attribute(MurmurAttributes.STATE_TOMBSTONE_COUNT, List.of(), Stability.DEVELOPMENT);
+        static final Attribute SUBSCRIPTION_CHANGE = new Attribute(MurmurAttributes.SUBSCRIPTION_CHANGE, List.of("updated", "expired", "evicted", "refused"), Stability.DEVELOPMENT);
+        static final Attribute SWARM_GENERATION = new Attribute(MurmurAttributes.SWARM_GENERATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute SWARM_NAME = new Attribute(MurmurAttributes.SWARM_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute TRACE_CONTEXT_OUTCOME = new Attribute(MurmurAttributes.TRACE_CONTEXT_OUTCOME, List.of("followed", "not_picked", "limited"), Stability.DEVELOPMENT);
         static final Attribute TWIN_STATE = new Attribute(MurmurAttributes.TWIN_STATE, List.of("noticed", "gone"), Stability.DEVELOPMENT);

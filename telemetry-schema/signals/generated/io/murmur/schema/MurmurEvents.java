@@ -54,6 +54,14 @@ public final class MurmurEvents {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_PREVIOUS_ID, Requirement.CONDITIONALLY_REQUIRED)));
 
+    /** The agent dissolved the top unit that it leads, which had a single group. */
+    public static final Signal.Event GROUP_DISSOLUTION = new Signal.Event(
+            "murmur.group.dissolution",
+            "The agent dissolved the top unit that it leads, which had a single group.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
+
     /** The agent split the group that it leads in two. */
     public static final Signal.Event GROUP_DIVISION = new Signal.Event(
             "murmur.group.division",
@@ -85,6 +93,14 @@ public final class MurmurEvents {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ELECTION_TERM, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
+
+    /** The agent began a generation as the swarm's leader. */
+    public static final Signal.Event LEADER_GENERATION = new Signal.Event(
+            "murmur.leader.generation",
+            "The agent began a generation as the swarm's leader.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SWARM_GENERATION, Requirement.REQUIRED)));
 
     /** The agent stepped down as the leader of a group. */
     public static final Signal.Event LEADER_RESIGNATION = new Signal.Event(
@@ -125,10 +141,12 @@ public final class MurmurEvents {
             AGENT_TWIN,
             GROUP_ABANDONMENT,
             GROUP_CHANGE,
+            GROUP_DISSOLUTION,
             GROUP_DIVISION,
             GROUP_LOSS,
             GROUP_MERGER,
             LEADER_ELECTION,
+            LEADER_GENERATION,
             LEADER_RESIGNATION,
             MEMBER_REMOVAL,
             MEMBER_STATE_CHANGE,
@@ -180,6 +198,14 @@ public final class MurmurEvents {
                 .setAttribute(MurmurAttributes.GROUP_LEVEL, groupLevel);
     }
 
+    /** The agent dissolved the top unit that it leads, which had a single group. Not yet emitted, so that a time, a context and further attributes can be set. */
+    public static LogRecordBuilder groupDissolution(Logger logger, String groupId, long groupLevel) {
+        return logger.logRecordBuilder()
+                .setEventName(GROUP_DISSOLUTION.name())
+                .setAttribute(MurmurAttributes.GROUP_ID, groupId)
+                .setAttribute(MurmurAttributes.GROUP_LEVEL, groupLevel);
+    }
+
     /** The agent split the group that it leads in two. Not yet emitted, so that a time, a context and further attributes can be set. */
     public static LogRecordBuilder groupDivision(Logger logger, String groupId, long groupLevel, long groupSize) {
         return logger.logRecordBuilder()
@@ -213,6 +239,15 @@ public final class MurmurEvents {
                 .setAttribute(MurmurAttributes.ELECTION_TERM, electionTerm)
                 .setAttribute(MurmurAttributes.GROUP_ID, groupId)
                 .setAttribute(MurmurAttributes.GROUP_LEVEL, groupLevel);
+    }
+
+    /** The agent began a generation as the swarm's leader. Not yet emitted, so that a time, a context and further attributes can be set. */
+    public static LogRecordBuilder leaderGeneration(Logger logger, String groupId, long groupLevel, long swarmGeneration) {
+        return logger.logRecordBuilder()
+                .setEventName(LEADER_GENERATION.name())
+                .setAttribute(MurmurAttributes.GROUP_ID, groupId)
+                .setAttribute(MurmurAttributes.GROUP_LEVEL, groupLevel)
+                .setAttribute(MurmurAttributes.SWARM_GENERATION, swarmGeneration);
     }
 
     /** The agent stepped down as the leader of a group. Not yet emitted, so that a time, a context and further attributes can be set. */

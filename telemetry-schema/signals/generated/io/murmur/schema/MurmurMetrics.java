@@ -190,13 +190,13 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.AGENT_STATE, Requirement.REQUIRED)));
 
-    /** Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup. */
+    /** Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup, except where the trouble states otherwise. */
     public static final Signal.Metric AGENT_TROUBLES = new Signal.Metric(
             "murmur.agent.troubles",
             Instrument.GAUGE,
             false,
             "{trouble}",
-            "Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup.",
+            "Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup, except where the trouble states otherwise.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.AGENT_TROUBLE, Requirement.REQUIRED)));
@@ -222,6 +222,17 @@ public final class MurmurMetrics {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
+
+    /** Duration of the health checks of the agent's services. */
+    public static final Signal.Metric CHECK_DURATION = new Signal.Metric(
+            "murmur.check.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the health checks of the agent's services.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CHECK_KIND, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_HEALTH, Requirement.REQUIRED)));
 
     /** Number of clock events: the machine was suspended, the clock was stepped, or the skew left or re-entered its limit. */
     public static final Signal.Metric CLOCK_CHANGES = new Signal.Metric(
@@ -355,6 +366,39 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Number of facts that the agent dropped or rewrote. */
+    public static final Signal.Metric FACTS = new Signal.Metric(
+            "murmur.facts",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of facts that the agent dropped or rewrote.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.FACT_ACTION, Requirement.REQUIRED)));
+
+    /** Duration of the gathers that the agent started. */
+    public static final Signal.Metric GATHER_DURATION = new Signal.Metric(
+            "murmur.gather.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the gathers that the agent started.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GATHER_KIND, Requirement.REQUIRED)));
+
+    /** Number of gathers that the agent started. In the basic set, a series appears with its first gather. */
+    public static final Signal.Metric GATHERS = new Signal.Metric(
+            "murmur.gathers",
+            Instrument.COUNTER,
+            false,
+            "{gather}",
+            "Number of gathers that the agent started. In the basic set, a series appears with its first gather.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GATHER_OUTCOME, Requirement.REQUIRED)));
+
     /** Number of digest exchanges that the agent responded to. */
     public static final Signal.Metric GOSSIP_ANSWERS = new Signal.Metric(
             "murmur.gossip.answers",
@@ -465,6 +509,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED)));
 
+    /** Duration of handlers' commands, excluding their time in the queue. */
+    public static final Signal.Metric HANDLER_DURATION = new Signal.Metric(
+            "murmur.handler.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of handlers' commands, excluding their time in the queue.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.HANDLER_TRIGGER, Requirement.REQUIRED)));
+
     /** Number of handler commands triggered. Reported only if the agent has handlers. */
     public static final Signal.Metric HANDLER_RUNS = new Signal.Metric(
             "murmur.handler.runs",
@@ -498,6 +553,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.COUNT_OUTCOME, Requirement.REQUIRED)));
 
+    /** Number of lost groups and units in the whole swarm. Reported only while there are any. */
+    public static final Signal.Metric HIERARCHY_LOST_GROUPS = new Signal.Metric(
+            "murmur.hierarchy.lost_groups",
+            Instrument.GAUGE,
+            false,
+            "{group}",
+            "Number of lost groups and units in the whole swarm. Reported only while there are any.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of received tree protocol messages that were rejected or ignored. */
     public static final Signal.Metric HIERARCHY_REFUSALS = new Signal.Metric(
             "murmur.hierarchy.refusals",
@@ -508,6 +574,17 @@ public final class MurmurMetrics {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.MESSAGE_FAMILY, Requirement.REQUIRED)));
+
+    /** Duration of the changes of the swarm's keys that were requested at the agent. */
+    public static final Signal.Metric KEYRING_CHANGE_DURATION = new Signal.Metric(
+            "murmur.keyring.change.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the changes of the swarm's keys that were requested at the agent.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.KEYRING_STEP, Requirement.REQUIRED)));
 
     /** Number of times the agent stepped down as a leader. */
     public static final Signal.Metric LEADER_RESIGNATIONS = new Signal.Metric(
@@ -685,6 +762,39 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
+    /** Duration of operations on locks, including the wait for other holders. */
+    public static final Signal.Metric LOCK_DURATION = new Signal.Metric(
+            "murmur.lock.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of operations on locks, including the wait for other holders.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LOCK_OPERATION, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LOCK_OUTCOME, Requirement.REQUIRED)));
+
+    /** Time from subscribing to a service until the index's first answer. */
+    public static final Signal.Metric LOOKUP_DURATION = new Signal.Metric(
+            "murmur.lookup.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Time from subscribing to a service until the index's first answer.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of service lookups that went to the index, each of which starts a subscription. */
+    public static final Signal.Metric LOOKUPS = new Signal.Metric(
+            "murmur.lookups",
+            Instrument.COUNTER,
+            false,
+            "{lookup}",
+            "Number of service lookups that went to the index, each of which starts a subscription.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LOOKUP_OUTCOME, Requirement.REQUIRED)));
+
     /** One series per dead member, up to ten. Reported by the group's leader and by the three live members with the lowest IDs. */
     public static final Signal.Metric MEMBER_DEAD = new Signal.Metric(
             "murmur.member.dead",
@@ -817,6 +927,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Number of owners of expiring keys that the agent declared gone for the whole swarm. */
+    public static final Signal.Metric OWNER_EXPIRATIONS = new Signal.Metric(
+            "murmur.owner.expirations",
+            Instrument.COUNTER,
+            false,
+            "{agent}",
+            "Number of owners of expiring keys that the agent declared gone for the whole swarm.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Time until the agent's passport (signed identity) expires, or 0 without a valid one. Reported only if `security.passport` is set. */
     public static final Signal.Metric PASSPORT_REMAINING = new Signal.Metric(
             "murmur.passport.remaining",
@@ -849,6 +970,28 @@ public final class MurmurMetrics {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PROBE_OUTCOME, Requirement.REQUIRED)));
+
+    /** Duration of the queries that the agent sent, until the last response or the timeout. */
+    public static final Signal.Metric QUERY_DURATION = new Signal.Metric(
+            "murmur.query.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the queries that the agent sent, until the last response or the timeout.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.QUERY_OUTCOME, Requirement.REQUIRED)));
+
+    /** Time from receiving a query to responding to it. */
+    public static final Signal.Metric QUERY_RESPONSE_DURATION = new Signal.Metric(
+            "murmur.query.response.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Time from receiving a query to responding to it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.QUERY_RESPONDER, Requirement.REQUIRED)));
 
     /** Number of open questions known to the agent. */
     public static final Signal.Metric QUESTION_OPEN = new Signal.Metric(
@@ -959,6 +1102,28 @@ public final class MurmurMetrics {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
+
+    /** Number of changes of subscriptions to services, after their first answer. */
+    public static final Signal.Metric SUBSCRIPTION_CHANGES = new Signal.Metric(
+            "murmur.subscription.changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of changes of subscriptions to services, after their first answer.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.SUBSCRIPTION_CHANGE, Requirement.REQUIRED)));
+
+    /** One series, with the value 1, for each kind of legacy agent that the swarm has. */
+    public static final Signal.Metric SWARM_LEGACY = new Signal.Metric(
+            "murmur.swarm.legacy",
+            Instrument.GAUGE,
+            false,
+            "{kind}",
+            "One series, with the value 1, for each kind of legacy agent that the swarm has.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEGACY_KIND, Requirement.REQUIRED)));
 
     /** Number of patterns that the agent detects in the swarm. Reported only for kinds that are present. */
     public static final Signal.Metric SWARM_PATTERNS = new Signal.Metric(
@@ -1200,6 +1365,7 @@ public final class MurmurMetrics {
             AGENT_TROUBLES,
             AGENT_TWINS,
             AGENT_VOTER,
+            CHECK_DURATION,
             CLOCK_CHANGES,
             CLOCK_DIFFERENCE,
             CONTENT_FETCHES,
@@ -1212,6 +1378,9 @@ public final class MurmurMetrics {
             ELECTION_DURATION,
             ELECTION_STEPS,
             EPOCH_VOTERS,
+            FACTS,
+            GATHER_DURATION,
+            GATHERS,
             GOSSIP_ANSWERS,
             GOSSIP_CONTACTS,
             GOSSIP_EXCHANGE_DURATION,
@@ -1222,10 +1391,13 @@ public final class MurmurMetrics {
             GOSSIP_REPAIRS,
             GOSSIP_ROUNDS,
             GROUP_LEADERS,
+            HANDLER_DURATION,
             HANDLER_RUNS,
             HIERARCHY_CHANGES,
             HIERARCHY_COUNTS,
+            HIERARCHY_LOST_GROUPS,
             HIERARCHY_REFUSALS,
+            KEYRING_CHANGE_DURATION,
             LEADER_RESIGNATIONS,
             LEADER_TERM,
             LEDGER_APPLIED_INDEX,
@@ -1242,6 +1414,9 @@ public final class MurmurMetrics {
             LEDGER_TERM,
             LEDGER_TROUBLES,
             LEDGER_USAGE,
+            LOCK_DURATION,
+            LOOKUP_DURATION,
+            LOOKUPS,
             MEMBER_DEAD,
             MEMBERSHIP_CHANGES,
             MEMBERSHIP_REFUTATIONS,
@@ -1254,9 +1429,12 @@ public final class MurmurMetrics {
             NETWORK_DATAGRAMS,
             NETWORK_IO,
             NETWORK_THROTTLES,
+            OWNER_EXPIRATIONS,
             PASSPORT_REMAINING,
             PROBE_DURATION,
             PROBES,
+            QUERY_DURATION,
+            QUERY_RESPONSE_DURATION,
             QUESTION_OPEN,
             QUESTION_RESULTS,
             QUESTION_VOTES,
@@ -1267,6 +1445,8 @@ public final class MurmurMetrics {
             STATE_SIZE,
             STATE_USAGE,
             STATE_WRITES,
+            SUBSCRIPTION_CHANGES,
+            SWARM_LEGACY,
             SWARM_PATTERNS,
             TRACE_CONTEXTS,
             WIRE_REFUSALS,
@@ -1298,11 +1478,13 @@ public final class MurmurMetrics {
             Map.entry("murmur.decision.failed_rounds", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.dns.answers", new Basic(List.of("murmur.dns.outcome"), List.of(), List.of())),
             Map.entry("murmur.epoch.voters", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.gathers", new Basic(List.of("murmur.gather.outcome"), List.of(), List.of())),
             Map.entry("murmur.gossip.exchanges", new Basic(List.of("murmur.exchange.outcome"), List.of(), List.of())),
             Map.entry("murmur.gossip.propagation.delay", new Basic(List.of(), List.of(), List.of(0.1d, 1d, 10d, 60d))),
             Map.entry("murmur.gossip.rounds", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.group.leaders", new Basic(List.of("murmur.group.id"), List.of(), List.of())),
             Map.entry("murmur.handler.runs", new Basic(List.of("murmur.handler.outcome"), List.of(), List.of())),
+            Map.entry("murmur.hierarchy.lost_groups", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.leader.resignations", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.leader.term", new Basic(List.of("murmur.group.id", "murmur.group.level"), List.of(), List.of())),
             Map.entry("murmur.ledger.applied.index", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
@@ -1332,6 +1514,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.state.size", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.usage", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.writes", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.swarm.legacy", new Basic(List.of("murmur.legacy.kind"), List.of(), List.of())),
             Map.entry("murmur.swarm.patterns", new Basic(List.of("murmur.pattern.kind"), List.of(), List.of())),
             Map.entry("murmur.wire.refusals", new Basic(List.of(), List.of(), List.of())));
 
@@ -1417,7 +1600,7 @@ public final class MurmurMetrics {
         return meter.counterBuilder(AGENT_TRANSITIONS.name()).setUnit(AGENT_TRANSITIONS.unit()).setDescription(AGENT_TRANSITIONS.brief());
     }
 
-    /** Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup. Unit: {@code {trouble}}. */
+    /** Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup, except where the trouble states otherwise. Unit: {@code {trouble}}. */
     public static LongGaugeBuilder agentTroubles(Meter meter) {
         return meter.gaugeBuilder(AGENT_TROUBLES.name()).ofLongs().setUnit(AGENT_TROUBLES.unit()).setDescription(AGENT_TROUBLES.brief());
     }
@@ -1430,6 +1613,11 @@ public final class MurmurMetrics {
     /** Whether the agent is a voter, as 1 or 0. Unit: {@code {voter}}. */
     public static LongGaugeBuilder agentVoter(Meter meter) {
         return meter.gaugeBuilder(AGENT_VOTER.name()).ofLongs().setUnit(AGENT_VOTER.unit()).setDescription(AGENT_VOTER.brief());
+    }
+
+    /** Duration of the health checks of the agent's services. Unit: {@code s}. */
+    public static DoubleHistogramBuilder checkDuration(Meter meter) {
+        return meter.histogramBuilder(CHECK_DURATION.name()).setUnit(CHECK_DURATION.unit()).setDescription(CHECK_DURATION.brief());
     }
 
     /** Number of clock events: the machine was suspended, the clock was stepped, or the skew left or re-entered its limit. Unit: {@code {change}}. */
@@ -1492,6 +1680,21 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(EPOCH_VOTERS.name()).ofLongs().setUnit(EPOCH_VOTERS.unit()).setDescription(EPOCH_VOTERS.brief());
     }
 
+    /** Number of facts that the agent dropped or rewrote. Unit: {@code {entry}}. */
+    public static LongCounterBuilder facts(Meter meter) {
+        return meter.counterBuilder(FACTS.name()).setUnit(FACTS.unit()).setDescription(FACTS.brief());
+    }
+
+    /** Duration of the gathers that the agent started. Unit: {@code s}. */
+    public static DoubleHistogramBuilder gatherDuration(Meter meter) {
+        return meter.histogramBuilder(GATHER_DURATION.name()).setUnit(GATHER_DURATION.unit()).setDescription(GATHER_DURATION.brief());
+    }
+
+    /** Number of gathers that the agent started. In the basic set, a series appears with its first gather. Unit: {@code {gather}}. */
+    public static LongCounterBuilder gathers(Meter meter) {
+        return meter.counterBuilder(GATHERS.name()).setUnit(GATHERS.unit()).setDescription(GATHERS.brief());
+    }
+
     /** Number of digest exchanges that the agent responded to. Unit: {@code {exchange}}. */
     public static LongCounterBuilder gossipAnswers(Meter meter) {
         return meter.counterBuilder(GOSSIP_ANSWERS.name()).setUnit(GOSSIP_ANSWERS.unit()).setDescription(GOSSIP_ANSWERS.brief());
@@ -1542,6 +1745,11 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(GROUP_LEADERS.name()).ofLongs().setUnit(GROUP_LEADERS.unit()).setDescription(GROUP_LEADERS.brief());
     }
 
+    /** Duration of handlers' commands, excluding their time in the queue. Unit: {@code s}. */
+    public static DoubleHistogramBuilder handlerDuration(Meter meter) {
+        return meter.histogramBuilder(HANDLER_DURATION.name()).setUnit(HANDLER_DURATION.unit()).setDescription(HANDLER_DURATION.brief());
+    }
+
     /** Number of handler commands triggered. Reported only if the agent has handlers. Unit: {@code {run}}. */
     public static LongCounterBuilder handlerRuns(Meter meter) {
         return meter.counterBuilder(HANDLER_RUNS.name()).setUnit(HANDLER_RUNS.unit()).setDescription(HANDLER_RUNS.brief());
@@ -1557,9 +1765,19 @@ public final class MurmurMetrics {
         return meter.counterBuilder(HIERARCHY_COUNTS.name()).setUnit(HIERARCHY_COUNTS.unit()).setDescription(HIERARCHY_COUNTS.brief());
     }
 
+    /** Number of lost groups and units in the whole swarm. Reported only while there are any. Unit: {@code {group}}. */
+    public static LongGaugeBuilder hierarchyLostGroups(Meter meter) {
+        return meter.gaugeBuilder(HIERARCHY_LOST_GROUPS.name()).ofLongs().setUnit(HIERARCHY_LOST_GROUPS.unit()).setDescription(HIERARCHY_LOST_GROUPS.brief());
+    }
+
     /** Number of received tree protocol messages that were rejected or ignored. Unit: {@code {message}}. */
     public static LongCounterBuilder hierarchyRefusals(Meter meter) {
         return meter.counterBuilder(HIERARCHY_REFUSALS.name()).setUnit(HIERARCHY_REFUSALS.unit()).setDescription(HIERARCHY_REFUSALS.brief());
+    }
+
+    /** Duration of the changes of the swarm's keys that were requested at the agent. Unit: {@code s}. */
+    public static DoubleHistogramBuilder keyringChangeDuration(Meter meter) {
+        return meter.histogramBuilder(KEYRING_CHANGE_DURATION.name()).setUnit(KEYRING_CHANGE_DURATION.unit()).setDescription(KEYRING_CHANGE_DURATION.brief());
     }
 
     /** Number of times the agent stepped down as a leader. Unit: {@code {resignation}}. */
@@ -1642,6 +1860,21 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(LEDGER_USAGE.name()).ofLongs().setUnit(LEDGER_USAGE.unit()).setDescription(LEDGER_USAGE.brief());
     }
 
+    /** Duration of operations on locks, including the wait for other holders. Unit: {@code s}. */
+    public static DoubleHistogramBuilder lockDuration(Meter meter) {
+        return meter.histogramBuilder(LOCK_DURATION.name()).setUnit(LOCK_DURATION.unit()).setDescription(LOCK_DURATION.brief());
+    }
+
+    /** Time from subscribing to a service until the index's first answer. Unit: {@code s}. */
+    public static DoubleHistogramBuilder lookupDuration(Meter meter) {
+        return meter.histogramBuilder(LOOKUP_DURATION.name()).setUnit(LOOKUP_DURATION.unit()).setDescription(LOOKUP_DURATION.brief());
+    }
+
+    /** Number of service lookups that went to the index, each of which starts a subscription. Unit: {@code {lookup}}. */
+    public static LongCounterBuilder lookups(Meter meter) {
+        return meter.counterBuilder(LOOKUPS.name()).setUnit(LOOKUPS.unit()).setDescription(LOOKUPS.brief());
+    }
+
     /** One series per dead member, up to ten. Reported by the group's leader and by the three live members with the lowest IDs. Unit: {@code {member}}. */
     public static LongGaugeBuilder memberDead(Meter meter) {
         return meter.gaugeBuilder(MEMBER_DEAD.name()).ofLongs().setUnit(MEMBER_DEAD.unit()).setDescription(MEMBER_DEAD.brief());
@@ -1702,6 +1935,11 @@ public final class MurmurMetrics {
         return meter.counterBuilder(NETWORK_THROTTLES.name()).setUnit(NETWORK_THROTTLES.unit()).setDescription(NETWORK_THROTTLES.brief());
     }
 
+    /** Number of owners of expiring keys that the agent declared gone for the whole swarm. Unit: {@code {agent}}. */
+    public static LongCounterBuilder ownerExpirations(Meter meter) {
+        return meter.counterBuilder(OWNER_EXPIRATIONS.name()).setUnit(OWNER_EXPIRATIONS.unit()).setDescription(OWNER_EXPIRATIONS.brief());
+    }
+
     /** Time until the agent's passport (signed identity) expires, or 0 without a valid one. Reported only if `security.passport` is set. Unit: {@code s}. */
     public static LongGaugeBuilder passportRemaining(Meter meter) {
         return meter.gaugeBuilder(PASSPORT_REMAINING.name()).ofLongs().setUnit(PASSPORT_REMAINING.unit()).setDescription(PASSPORT_REMAINING.brief());
@@ -1715,6 +1953,16 @@ public final class MurmurMetrics {
     /** Number of completed failure detector probes. Unit: {@code {probe}}. */
     public static LongCounterBuilder probes(Meter meter) {
         return meter.counterBuilder(PROBES.name()).setUnit(PROBES.unit()).setDescription(PROBES.brief());
+    }
+
+    /** Duration of the queries that the agent sent, until the last response or the timeout. Unit: {@code s}. */
+    public static DoubleHistogramBuilder queryDuration(Meter meter) {
+        return meter.histogramBuilder(QUERY_DURATION.name()).setUnit(QUERY_DURATION.unit()).setDescription(QUERY_DURATION.brief());
+    }
+
+    /** Time from receiving a query to responding to it. Unit: {@code s}. */
+    public static DoubleHistogramBuilder queryResponseDuration(Meter meter) {
+        return meter.histogramBuilder(QUERY_RESPONSE_DURATION.name()).setUnit(QUERY_RESPONSE_DURATION.unit()).setDescription(QUERY_RESPONSE_DURATION.brief());
     }
 
     /** Number of open questions known to the agent. Unit: {@code {question}}. */
@@ -1765,6 +2013,16 @@ public final class MurmurMetrics {
     /** Number of writes requested by the agent's application. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateWrites(Meter meter) {
         return meter.counterBuilder(STATE_WRITES.name()).setUnit(STATE_WRITES.unit()).setDescription(STATE_WRITES.brief());
+    }
+
+    /** Number of changes of subscriptions to services, after their first answer. Unit: {@code {change}}. */
+    public static LongCounterBuilder subscriptionChanges(Meter meter) {
+        return meter.counterBuilder(SUBSCRIPTION_CHANGES.name()).setUnit(SUBSCRIPTION_CHANGES.unit()).setDescription(SUBSCRIPTION_CHANGES.brief());
+    }
+
+    /** One series, with the value 1, for each kind of legacy agent that the swarm has. Unit: {@code {kind}}. */
+    public static LongGaugeBuilder swarmLegacy(Meter meter) {
+        return meter.gaugeBuilder(SWARM_LEGACY.name()).ofLongs().setUnit(SWARM_LEGACY.unit()).setDescription(SWARM_LEGACY.brief());
     }
 
     /** Number of patterns that the agent detects in the swarm. Reported only for kinds that are present. Unit: {@code {pattern}}. */

@@ -25,7 +25,17 @@ public final class MurmurSpans {
             "A change in the agent or in its view of the swarm.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
-            List.of(new Use(MurmurAttributes.Declared.AGENT_AWARENESS_SCORE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGENT_INCARNATION, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGENT_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CHANGE_TYPE, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.CLOCK_CHANGE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ELECTION_TERM, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_PREVIOUS_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_SIZE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.LEADER_RESIGNATION_REASON, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.MEMBER_PREVIOUS_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.STATE_TOMBSTONE_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.TWIN_STATE, Requirement.CONDITIONALLY_REQUIRED)));
+            List.of(new Use(MurmurAttributes.Declared.AGENT_AWARENESS_SCORE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGENT_INCARNATION, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGENT_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CHANGE_TYPE, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.CLOCK_CHANGE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ELECTION_TERM, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.FACT_ACTION, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.FACT_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_PREVIOUS_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_SIZE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.LEADER_RESIGNATION_REASON, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.LEGACY_KIND, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.LEGACY_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.MEMBER_PREVIOUS_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.OWNER_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.STATE_TOMBSTONE_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.SUBSCRIPTION_CHANGE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.SWARM_GENERATION, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.TWIN_STATE, Requirement.CONDITIONALLY_REQUIRED)));
+
+    /** A health check of one of the agent's services. */
+    public static final Signal.Span CHECK_INTERNAL = new Signal.Span(
+            "murmur.check.internal",
+            SpanKind.INTERNAL,
+            "check {murmur.check.kind}",
+            "A health check of one of the agent's services.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CHECK_KIND, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_HEALTH, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.REQUIRED)));
 
     /** A request to count the swarm. */
     public static final Signal.Span COUNT_CLIENT = new Signal.Span(
@@ -97,6 +107,16 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CONTENT_FETCH_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.CONTENT_HASH, Requirement.REQUIRED)));
 
+    /** A question to every group, at the agent that asked it. */
+    public static final Signal.Span GATHER_CLIENT = new Signal.Span(
+            "murmur.gather.client",
+            SpanKind.CLIENT,
+            "gather {murmur.gather.kind}",
+            "A question to every group, at the agent that asked it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GATHER_KIND, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GATHER_OUTCOME, Requirement.REQUIRED)));
+
     /** The start of a gossip round. */
     public static final Signal.Span GOSSIP_ROUND_INTERNAL = new Signal.Span(
             "murmur.gossip_round.internal",
@@ -106,6 +126,26 @@ public final class MurmurSpans {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GOSSIP_CONTACT_COUNT, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GOSSIP_ENTRY_COUNT, Requirement.REQUIRED)));
+
+    /** A handler's run. For an event or query, a child of the span in which the agent wrote or received it. */
+    public static final Signal.Span HANDLER_INTERNAL = new Signal.Span(
+            "murmur.handler.internal",
+            SpanKind.INTERNAL,
+            "handler {murmur.handler.trigger}",
+            "A handler's run. For an event or query, a child of the span in which the agent wrote or received it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HANDLER_EXIT_CODE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HANDLER_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.HANDLER_TRIGGER, Requirement.REQUIRED)));
+
+    /** A change of the swarm's keys, including the wait for all agents; a child of the request's span. */
+    public static final Signal.Span KEYRING_INTERNAL = new Signal.Span(
+            "murmur.keyring.internal",
+            SpanKind.INTERNAL,
+            "keys {murmur.keyring.step}",
+            "A change of the swarm's keys, including the wait for all agents; a child of the request's span.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.KEYRING_STEP, Requirement.REQUIRED)));
 
     /** The application of a request at a replica; a child of the request's span. */
     public static final Signal.Span LEDGER_APPLY_INTERNAL = new Signal.Span(
@@ -126,6 +166,26 @@ public final class MurmurSpans {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_INDEX, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** An operation on a lock or semaphore of the ledger; a child of the request's span. */
+    public static final Signal.Span LOCK_CLIENT = new Signal.Span(
+            "murmur.lock.client",
+            SpanKind.CLIENT,
+            "lock {murmur.lock.operation}",
+            "An operation on a lock or semaphore of the ledger; a child of the request's span.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.LOCK_OPERATION, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LOCK_OUTCOME, Requirement.REQUIRED)));
+
+    /** A service lookup in the index, from the subscription to its first answer. */
+    public static final Signal.Span LOOKUP_CLIENT = new Signal.Span(
+            "murmur.lookup.client",
+            SpanKind.CLIENT,
+            "lookup",
+            "A service lookup in the index, from the subscription to its first answer.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LOOKUP_INSTANCE_COUNT, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LOOKUP_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.REQUIRED)));
 
     /** One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. */
     public static final Signal.Span MULTICAST_INTERNAL = new Signal.Span(
@@ -156,6 +216,26 @@ public final class MurmurSpans {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ENTRY_DELAY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_OWNER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_VERSION, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GOSSIP_HOP_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.STATE_MERGE_OUTCOME, Requirement.REQUIRED)));
+
+    /** A query at the agent that sent it; a child of the request's span, and linked to the span that created the query's entry. */
+    public static final Signal.Span QUERY_CLIENT = new Signal.Span(
+            "murmur.query.client",
+            SpanKind.CLIENT,
+            "query",
+            "A query at the agent that sent it; a child of the request's span, and linked to the span that created the query's entry.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.QUERY_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.QUERY_RESPONSE_COUNT, Requirement.REQUIRED)));
+
+    /** The response to a query; a child of the span in which the agent wrote or received the query. */
+    public static final Signal.Span QUERY_SERVER = new Signal.Span(
+            "murmur.query.server",
+            SpanKind.SERVER,
+            "query",
+            "The response to a query; a child of the span in which the agent wrote or received the query.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.QUERY_RESPONDER, Requirement.REQUIRED)));
 
     /** The rejection of an invalid datagram or of a tree protocol message. */
     public static final Signal.Span RECEIVE_CONSUMER = new Signal.Span(
@@ -200,6 +280,7 @@ public final class MurmurSpans {
     static final List<Signal.Span> ALL = List.of(
             HTTP_SERVER,
             CHANGE_INTERNAL,
+            CHECK_INTERNAL,
             COUNT_CLIENT,
             CREATE_PRODUCER,
             DECISION_INTERNAL,
@@ -207,12 +288,19 @@ public final class MurmurSpans {
             EXCHANGE_CLIENT,
             EXCHANGE_SERVER,
             FETCH_CLIENT,
+            GATHER_CLIENT,
             GOSSIP_ROUND_INTERNAL,
+            HANDLER_INTERNAL,
+            KEYRING_INTERNAL,
             LEDGER_APPLY_INTERNAL,
             LEDGER_REPLICATE_INTERNAL,
+            LOCK_CLIENT,
+            LOOKUP_CLIENT,
             MULTICAST_INTERNAL,
             PROBE_CLIENT,
             PROCESS_CONSUMER,
+            QUERY_CLIENT,
+            QUERY_SERVER,
             RECEIVE_CONSUMER,
             REPAIR_INTERNAL,
             THROTTLE_INTERNAL,
@@ -234,6 +322,15 @@ public final class MurmurSpans {
         return tracer.spanBuilder("change " + changeType.value())
                 .setSpanKind(SpanKind.INTERNAL)
                 .setAttribute(MurmurAttributes.CHANGE_TYPE, changeType.value());
+    }
+
+    /** A health check of one of the agent's services. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder checkInternal(Tracer tracer, MurmurAttributes.CheckKind checkKind, MurmurAttributes.ServiceHealth serviceHealth, String serviceLabel) {
+        return tracer.spanBuilder("check " + checkKind.value())
+                .setSpanKind(SpanKind.INTERNAL)
+                .setAttribute(MurmurAttributes.CHECK_KIND, checkKind.value())
+                .setAttribute(MurmurAttributes.SERVICE_HEALTH, serviceHealth.value())
+                .setAttribute(MurmurAttributes.SERVICE_LABEL, serviceLabel);
     }
 
     /** A request to count the swarm. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -290,12 +387,39 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.CONTENT_HASH, contentHash);
     }
 
+    /** A question to every group, at the agent that asked it. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder gatherClient(Tracer tracer, long coverageAgents, long coverageGroups, long coverageMissingAgents, long coverageMissingGroups, MurmurAttributes.GatherKind gatherKind, MurmurAttributes.GatherOutcome gatherOutcome) {
+        return tracer.spanBuilder("gather " + gatherKind.value())
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute(MurmurAttributes.COVERAGE_AGENTS, coverageAgents)
+                .setAttribute(MurmurAttributes.COVERAGE_GROUPS, coverageGroups)
+                .setAttribute(MurmurAttributes.COVERAGE_MISSING_AGENTS, coverageMissingAgents)
+                .setAttribute(MurmurAttributes.COVERAGE_MISSING_GROUPS, coverageMissingGroups)
+                .setAttribute(MurmurAttributes.GATHER_KIND, gatherKind.value())
+                .setAttribute(MurmurAttributes.GATHER_OUTCOME, gatherOutcome.value());
+    }
+
     /** The start of a gossip round. Not yet started, so that a parent, links, a time and further attributes can be set. */
     public static SpanBuilder gossipRoundInternal(Tracer tracer, long gossipContactCount, long gossipEntryCount) {
         return tracer.spanBuilder("gossip round")
                 .setSpanKind(SpanKind.INTERNAL)
                 .setAttribute(MurmurAttributes.GOSSIP_CONTACT_COUNT, gossipContactCount)
                 .setAttribute(MurmurAttributes.GOSSIP_ENTRY_COUNT, gossipEntryCount);
+    }
+
+    /** A handler's run. For an event or query, a child of the span in which the agent wrote or received it. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder handlerInternal(Tracer tracer, MurmurAttributes.HandlerOutcome handlerOutcome, MurmurAttributes.HandlerTrigger handlerTrigger) {
+        return tracer.spanBuilder("handler " + handlerTrigger.value())
+                .setSpanKind(SpanKind.INTERNAL)
+                .setAttribute(MurmurAttributes.HANDLER_OUTCOME, handlerOutcome.value())
+                .setAttribute(MurmurAttributes.HANDLER_TRIGGER, handlerTrigger.value());
+    }
+
+    /** A change of the swarm's keys, including the wait for all agents; a child of the request's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder keyringInternal(Tracer tracer, MurmurAttributes.KeyringStep keyringStep) {
+        return tracer.spanBuilder("keys " + keyringStep.value())
+                .setSpanKind(SpanKind.INTERNAL)
+                .setAttribute(MurmurAttributes.KEYRING_STEP, keyringStep.value());
     }
 
     /** The application of a request at a replica; a child of the request's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -312,6 +436,26 @@ public final class MurmurSpans {
                 .setSpanKind(SpanKind.INTERNAL)
                 .setAttribute(MurmurAttributes.LEDGER_INDEX, ledgerIndex)
                 .setAttribute(MurmurAttributes.LEDGER_SHARD, ledgerShard);
+    }
+
+    /** An operation on a lock or semaphore of the ledger; a child of the request's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder lockClient(Tracer tracer, MurmurAttributes.LockOperation lockOperation, MurmurAttributes.LockOutcome lockOutcome) {
+        return tracer.spanBuilder("lock " + lockOperation.value())
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute(MurmurAttributes.LOCK_OPERATION, lockOperation.value())
+                .setAttribute(MurmurAttributes.LOCK_OUTCOME, lockOutcome.value());
+    }
+
+    /** A service lookup in the index, from the subscription to its first answer. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder lookupClient(Tracer tracer, long coverageAgents, long coverageGroups, long coverageMissingGroups, long lookupInstanceCount, MurmurAttributes.LookupOutcome lookupOutcome, String serviceLabel) {
+        return tracer.spanBuilder("lookup")
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute(MurmurAttributes.COVERAGE_AGENTS, coverageAgents)
+                .setAttribute(MurmurAttributes.COVERAGE_GROUPS, coverageGroups)
+                .setAttribute(MurmurAttributes.COVERAGE_MISSING_GROUPS, coverageMissingGroups)
+                .setAttribute(MurmurAttributes.LOOKUP_INSTANCE_COUNT, lookupInstanceCount)
+                .setAttribute(MurmurAttributes.LOOKUP_OUTCOME, lookupOutcome.value())
+                .setAttribute(MurmurAttributes.SERVICE_LABEL, serviceLabel);
     }
 
     /** One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -338,6 +482,21 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.ENTRY_VERSION, entryVersion)
                 .setAttribute(MurmurAttributes.PEER_ID, peerId)
                 .setAttribute(MurmurAttributes.STATE_MERGE_OUTCOME, stateMergeOutcome.value());
+    }
+
+    /** A query at the agent that sent it; a child of the request's span, and linked to the span that created the query's entry. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder queryClient(Tracer tracer, MurmurAttributes.QueryOutcome queryOutcome, long queryResponseCount) {
+        return tracer.spanBuilder("query")
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute(MurmurAttributes.QUERY_OUTCOME, queryOutcome.value())
+                .setAttribute(MurmurAttributes.QUERY_RESPONSE_COUNT, queryResponseCount);
+    }
+
+    /** The response to a query; a child of the span in which the agent wrote or received the query. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder queryServer(Tracer tracer, MurmurAttributes.QueryResponder queryResponder) {
+        return tracer.spanBuilder("query")
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute(MurmurAttributes.QUERY_RESPONDER, queryResponder.value());
     }
 
     /** The rejection of an invalid datagram or of a tree protocol message. Not yet started, so that a parent, links, a time and further attributes can be set. */

@@ -22,8 +22,10 @@ import io.murmur.telemetry.metric.Histograms;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.PassportGauge;
 import io.murmur.telemetry.metric.SdkHistograms;
+import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.metric.Tally;
 import io.murmur.telemetry.metric.ThreadHistograms;
+import io.murmur.telemetry.trace.EntrySpans;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.QuestionTraces;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -57,6 +59,7 @@ public final class Telemetry implements AutoCloseable {
     private final Tally tally;
     private final TraceAdmission admission;
     private final QuestionTraces questions = new QuestionTraces();
+    private final EntrySpans entries = new EntrySpans();
     private final Distributions distributions;
     private final Shared shared;
 
@@ -65,6 +68,7 @@ public final class Telemetry implements AutoCloseable {
             Counters counters,
             Gauges gauges,
             ApplicationMetrics applications,
+            SwarmGauges swarm,
             DecisionGauges decisions,
             PassportGauge passport,
             PatternSignals patterns,
@@ -82,6 +86,7 @@ public final class Telemetry implements AutoCloseable {
                     new Counters(meter, set, tallies),
                     new Gauges(meter),
                     new ApplicationMetrics(meter),
+                    new SwarmGauges(meter),
                     new DecisionGauges(meter),
                     new PassportGauge(meter),
                     new PatternSignals(meter, logger),
@@ -102,6 +107,7 @@ public final class Telemetry implements AutoCloseable {
         return Cells.COUNT
                 + Gauges.SERIES
                 + ApplicationMetrics.SERIES
+                + SwarmGauges.SERIES
                 + DecisionGauges.SERIES
                 + PassportGauge.SERIES
                 + PatternSignals.SERIES
@@ -173,6 +179,7 @@ public final class Telemetry implements AutoCloseable {
                 : shared.spans().record(agent, nowNanos, event, admission);
         if (!span.equals(Context.root())) {
             questions.recorded(agent, nowNanos, event, span);
+            entries.recorded(event, span);
         }
         recordMetricsAndLog(nowNanos, event, span);
     }
@@ -213,9 +220,18 @@ public final class Telemetry implements AutoCloseable {
         return tally;
     }
 
+    EntrySpans entrySpans() {
+        return entries;
+    }
+
     /** Sets the source of the state and membership gauges. */
     public void observeState(Supplier<AgentSnapshot> source) {
         shared.gauges().setStateSource(source);
+    }
+
+    /** Sets the source of the gauges of lost groups and legacy agents. */
+    public void observeSwarm(Supplier<SwarmGauges.Reading> source) {
+        shared.swarm().setSource(source);
     }
 
     /** Sets the source of the service, handler and DNS metrics. */
@@ -261,6 +277,7 @@ public final class Telemetry implements AutoCloseable {
         shared.counters().close();
         shared.gauges().close();
         shared.applications().close();
+        shared.swarm().close();
         shared.decisions().close();
         shared.passport().close();
         shared.patterns().close();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.testing.LiveCheck;
+import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -25,6 +26,9 @@ class FailedSpansTest {
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), FollowSettings.NONE, 7)) {
             EventSamples.all().forEach(event -> telemetry.record(1, 1_000, event));
             TreeSamples.all().forEach(event -> telemetry.record(1, 2_000, event));
+            SwarmSamples.all().forEach(event -> telemetry.record(1, 3_000, event));
+            FeatureRecorderTest.exercise(
+                    new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all()));
         }
         for (SpanData span : live.spans()) {
             boolean hasErrorType = span.getAttributes().get(MurmurAttributes.ERROR_TYPE) != null;
@@ -35,7 +39,8 @@ class FailedSpansTest {
                 .map(SpanData::getName)
                 .collect(Collectors.toSet());
         assertTrue(
-                failed.containsAll(Set.of("exchange", "probe", "create", "receive", "fetch", "count")),
+                failed.containsAll(Set.of(
+                        "exchange", "probe", "create", "receive", "fetch", "count", "lookup", "check http", "query")),
                 failed::toString);
     }
 }

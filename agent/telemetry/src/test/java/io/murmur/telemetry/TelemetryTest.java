@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.election.ElectionRejection;
+import io.murmur.hierarchical.facts.FactEvent;
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.pattern.Pattern;
@@ -28,6 +32,7 @@ import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.AgentSnapshotTest;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.Cells;
+import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.murmur.telemetry.metric.Tally;
 import io.murmur.telemetry.metric.ThreadHistograms;
@@ -90,6 +95,9 @@ class TelemetryTest {
         assertEquals(records(TreeEvent.class), kinds(TreeSamples.shapes()));
         assertEquals(records(ElectionEvent.class), kinds(TreeSamples.elections()));
         assertEquals(records(SpreadEvent.class), kinds(TreeSamples.spreads()));
+        Set<Class<?>> sampled = kinds(SwarmSamples.all());
+        Stream.of(GatherEvent.class, IndexEvent.class, TopEvent.class, FactEvent.class)
+                .forEach(family -> assertTrue(sampled.containsAll(records(family)), family.getName()));
     }
 
     private static Set<Class<?>> records(Class<?> sealed) {
@@ -120,25 +128,13 @@ class TelemetryTest {
             assertEquals(3, sum(MurmurMetrics.MULTICAST_ENTRIES.name()));
             assertEquals(2, sum(MurmurMetrics.MULTICAST_ABANDONMENTS.name()));
             assertEquals(16, sum(MurmurMetrics.MULTICAST_ANNOUNCEMENTS.name()));
+            Map<String, Long> changes = by(MurmurAttributes.HIERARCHY_CHANGE, MurmurMetrics.HIERARCHY_CHANGES.name());
+            changes.values().removeIf(count -> count == 0);
+            assertEquals(2, changes.remove("regrouping"));
+            assertEquals(Set.of(1L), Set.copyOf(changes.values()));
             assertEquals(
-                    Map.of(
-                            "regrouping",
-                            2L,
-                            "division",
-                            1L,
-                            "merger",
-                            1L,
-                            "listing",
-                            1L,
-                            "update",
-                            1L,
-                            "loss",
-                            1L,
-                            "abandonment",
-                            1L,
-                            "referral",
-                            1L),
-                    by(MurmurAttributes.HIERARCHY_CHANGE, MurmurMetrics.HIERARCHY_CHANGES.name()));
+                    Set.of("division", "merger", "listing", "update", "loss", "abandonment", "referral"),
+                    changes.keySet());
             assertEquals(
                     Map.of("whole", 1L, "partial", 1L, "unanswered", 1L),
                     by(MurmurAttributes.COUNT_OUTCOME, MurmurMetrics.HIERARCHY_COUNTS.name()));
@@ -204,8 +200,11 @@ class TelemetryTest {
             EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             EventSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
+            SwarmSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             exerciseHost(telemetry);
+            FeatureRecorderTest.exercise(
+                    new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all()));
             LedgerSignalsTest.exercise(live, true);
             live.check(new AgentResource(AGENT, "cup", "kitchen", "1").resource());
 
@@ -237,7 +236,8 @@ class TelemetryTest {
         AgentSnapshot.Group group = new AgentSnapshot.Group(9, true, List.of(new AgentSnapshot.Term(0, 9, 4)));
         List<Member> dead = List.of(AgentSnapshotTest.member(3, Status.DEAD));
         telemetry.observeState(() -> new AgentSnapshot(3, 300, Map.of(Status.ALIVE, 2), dead, group));
-        telemetry.observeTroubles(() -> Set.of(AgentTrouble.CLOCK));
+        telemetry.observeTroubles(() -> Set.of(AgentTrouble.CLOCK, AgentTrouble.KEYRING, AgentTrouble.TREE));
+        telemetry.observeSwarm(SwarmSamples::reading);
         telemetry.observeDecisions(DecisionSamples::view);
         telemetry.observePassport(() -> 604_800);
     }
@@ -374,6 +374,7 @@ class TelemetryTest {
             EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             EventSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
+            SwarmSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             exerciseHost(telemetry);
             long series = live.metrics().stream()
@@ -407,6 +408,7 @@ class TelemetryTest {
         try (Telemetry one = telemetry(SpanPolicy.off())) {
             List<Event> events = new ArrayList<>(EventSamples.all());
             events.addAll(TreeSamples.all());
+            events.addAll(SwarmSamples.all());
             for (int i = 1; i <= 1_000; i++) {
                 Event.Agreement agreement = i % 3 == 0 ? Event.Agreement.SAME : Event.Agreement.DIFFERENT;
                 events.add(new Event.ExchangeCompleted(i, EventSamples.PEER, agreement, 17L * i * i));

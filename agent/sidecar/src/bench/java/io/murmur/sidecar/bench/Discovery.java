@@ -9,6 +9,7 @@ import io.murmur.sidecar.service.RegistrationException;
 import io.murmur.sidecar.service.Registrations;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Services.Search;
+import io.murmur.telemetry.FeatureSignals;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class Discovery {
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(catalogues.get(i)))) {
             List<Services> services = new ArrayList<>();
             for (int i = 0; i < agents; i++) {
-                registrations.add(new Registrations(swarm.nodes().get(i), catalogues.get(i)));
+                registrations.add(new Registrations(swarm.nodes().get(i), catalogues.get(i), FeatureSignals.NONE));
                 services.add(new Services(swarm.nodes().get(i), catalogues.get(i)));
             }
             for (int run = 0; run < WARM_UP_RUNS; run++) {

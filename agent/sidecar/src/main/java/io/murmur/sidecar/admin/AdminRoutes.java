@@ -8,6 +8,7 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 
 import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.protocol.roster.Member;
+import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
@@ -24,6 +25,7 @@ import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.transport.Addresses;
+import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The admin routes: reload, key rotation, version and health. */
-public record AdminRoutes(Node node, Operations operations, String version) implements Feature {
+public record AdminRoutes(Node node, Operations operations, String version, FeatureSignals signals) implements Feature {
     /** A key rotation step. Returns the number of the affected key. */
     @FunctionalInterface
     private interface Step {
@@ -77,22 +79,22 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
                                 GatherParameters.AFTER)
                         .responds(KeysDocument.class)
                         .problems(BUSY),
-                Route.post("/v1/keys", request -> keys(operations.keys()::add))
+                Route.post("/v1/keys", request -> keys(KeyringStep.ADD, operations.keys()::add))
                         .role(AccessRole.ADMIN)
                         .summary("Generates a key and distributes it to all agents.")
                         .responds(KeysDocument.class)
                         .problems(KEY_FILE, CUT, BUSY),
-                Route.put("/v1/keys/{id}", request -> keys(request, operations.keys()::share))
+                Route.put("/v1/keys/{id}", request -> keys(KeyringStep.SHARE, request, operations.keys()::share))
                         .role(AccessRole.ADMIN)
                         .summary("Distributes a key from this agent's key file to all agents.")
                         .responds(KeysDocument.class)
                         .problems(NOT_FOUND, CUT, BUSY),
-                Route.put("/v1/keys/{id}/use", request -> keys(request, operations.keys()::use))
+                Route.put("/v1/keys/{id}/use", request -> keys(KeyringStep.USE, request, operations.keys()::use))
                         .role(AccessRole.ADMIN)
                         .summary("Makes all agents encrypt with a key. Every agent must already have it.")
                         .responds(KeysDocument.class)
                         .problems(NOT_FOUND, CUT, BUSY),
-                Route.delete("/v1/keys/{id}", request -> keys(request, operations.keys()::remove))
+                Route.delete("/v1/keys/{id}", request -> keys(KeyringStep.REMOVE, request, operations.keys()::remove))
                         .role(AccessRole.ADMIN)
                         .summary("Removes a key from all agents. No agent may still encrypt with it.")
                         .responds(KeysDocument.class)
@@ -113,18 +115,22 @@ public record AdminRoutes(Node node, Operations operations, String version) impl
         void apply(int number) throws OperationException;
     }
 
-    private ApiResponse keys(ApiRequest request, Change change) throws ApiException {
+    private ApiResponse keys(KeyringStep kind, ApiRequest request, Change change) throws ApiException {
         int number = number(new String(request.key(), StandardCharsets.UTF_8));
-        return keys(() -> {
+        return keys(kind, () -> {
             change.apply(number);
             return number;
         });
     }
 
-    private ApiResponse keys(Step step) throws ApiException {
+    private ApiResponse keys(KeyringStep kind, Step step) throws ApiException {
+        long startNanos = System.nanoTime();
         try {
-            return document(step.run(), GatherRequest.SWARM, 0, PagedQuery.LIMIT_MAX);
+            int number = step.run();
+            signals.keysChanged(kind, "", System.nanoTime() - startNanos);
+            return document(number, GatherRequest.SWARM, 0, PagedQuery.LIMIT_MAX);
         } catch (OperationException e) {
+            signals.keysChanged(kind, Encodings.lower(e.reason()), System.nanoTime() - startNanos);
             throw toApiException(e);
         }
     }

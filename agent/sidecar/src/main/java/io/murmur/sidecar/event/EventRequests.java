@@ -52,9 +52,9 @@ final class EventRequests {
         return ApiResponse.json(200, EventDocument.of(event, sent, 0)).wrote(sent);
     }
 
-    /** Publishes a query. */
-    void send(ApiRequest request, Audience audience, QueryHeader inquiry) throws ApiException {
-        var _ = send(event(request, audience, inquiry), request.creation());
+    /** Publishes a query, and returns its entry. */
+    Entry send(ApiRequest request, Audience audience, QueryHeader inquiry) throws ApiException {
+        return send(event(request, audience, inquiry), request.creation());
     }
 
     static String name(ApiRequest request) throws ApiException {

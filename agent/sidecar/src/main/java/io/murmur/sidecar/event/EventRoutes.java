@@ -25,6 +25,7 @@ import io.murmur.sidecar.swarm.Counts;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
 import io.murmur.sidecar.watch.Watches;
+import io.murmur.telemetry.FeatureSignals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +38,11 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
         implements Feature {
     private static final Parameter NAME = Parameter.query("name", "Selects the events with this name.");
 
-    public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagMatcher tags) {
+    public static EventRoutes of(
+            Node node, Entries entries, Counts counts, Watches watches, TagMatcher tags, FeatureSignals signals) {
         EventRequests events = new EventRequests(node, entries);
-        return new EventRoutes(events, new QueryRequests(node, events, counts, tags), tags.inbox(node), watches);
+        return new EventRoutes(
+                events, new QueryRequests(node, events, counts, tags, signals), tags.inbox(node), watches);
     }
 
     @Override

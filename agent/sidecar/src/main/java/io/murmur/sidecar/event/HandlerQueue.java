@@ -2,6 +2,9 @@ package io.murmur.sidecar.event;
 
 import io.murmur.config.HandlerSpec;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.HandlerTrigger;
+import io.murmur.telemetry.FeatureSignals;
+import io.murmur.telemetry.FeatureSignals.HandlerRun;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -41,17 +44,21 @@ final class HandlerQueue implements AutoCloseable {
         executor.allowCoreThreadTimeOut(true);
     }
 
-    /** @param onSuccess receives the command's standard output if it exits with 0 */
-    void add(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> onSuccess) {
+    /**
+     * Queues a run.
+     *
+     * @param onSuccess receives the command's standard output if it exits with 0
+     */
+    void add(HandlerSpec handler, Occurrence occurrence, FeatureSignals signals, Consumer<byte[]> onSuccess) {
         try {
-            executor.execute(() -> run(handler, occurrence, onSuccess));
+            executor.execute(() -> run(handler, occurrence, signals, onSuccess));
         } catch (RejectedExecutionException e) {
-            drop(handler);
+            record(handler, signals, HandlerRun.QUEUE_FULL, System.nanoTime());
+            warnOfDrop(handler);
         }
     }
 
-    private synchronized void drop(HandlerSpec handler) {
-        runs.add(HandlerOutcome.DROPPED);
+    private synchronized void warnOfDrop(HandlerSpec handler) {
         if (!full) {
             full = true;
             LOG.log(Level.WARNING, "{0}: {1} runs are already queued; dropping further ones", title(handler), CAPACITY);
@@ -62,30 +69,56 @@ final class HandlerQueue implements AutoCloseable {
         full = full && !executor.getQueue().isEmpty();
     }
 
-    private void run(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> onSuccess) {
+    private void run(HandlerSpec handler, Occurrence occurrence, FeatureSignals signals, Consumer<byte[]> onSuccess) {
         resetIfDrained();
+        long startNanos = System.nanoTime();
         if (System.currentTimeMillis() > occurrence.expiryMillis()) {
-            runs.add(HandlerOutcome.DROPPED);
+            record(handler, signals, HandlerRun.EXPIRED, startNanos);
             LOG.log(Level.INFO, "{0} was not run: the query had ended, or the clocks differ", title(handler));
             return;
         }
         try {
             CommandRun.Result result = CommandRun.of(handler, occurrence);
+            record(
+                    handler,
+                    signals,
+                    result.timedOut() ? HandlerRun.TIMED_OUT : HandlerRun.exited(result.code()),
+                    startNanos);
             if (result.code() == 0) {
-                runs.add(HandlerOutcome.SUCCEEDED);
                 LOG.log(Level.DEBUG, "{0} exited with 0{1}", title(handler), outputSuffix(result));
                 onSuccess.accept(result.output().toArray());
             } else {
-                runs.add(HandlerOutcome.FAILED);
                 String end = result.timedOut() ? "timed out after " + handler.within() : "exited with " + result.code();
                 LOG.log(Level.WARNING, "{0} {1}{2}", title(handler), end, outputSuffix(result));
             }
         } catch (IOException e) {
-            runs.add(HandlerOutcome.FAILED);
+            record(handler, signals, HandlerRun.NOT_STARTED, startNanos);
             LOG.log(Level.WARNING, "{0} failed to start: {1}", title(handler), e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void record(HandlerSpec handler, FeatureSignals signals, HandlerRun run, long startNanos) {
+        runs.add(run.outcome());
+        signals.handled(trigger(handler), run, System.nanoTime() - startNanos);
+    }
+
+    private static HandlerTrigger trigger(HandlerSpec handler) {
+        return switch (handler.on()) {
+            case MEMBER_JOINED -> HandlerTrigger.MEMBER_JOINED;
+            case MEMBER_RETURNED -> HandlerTrigger.MEMBER_RETURNED;
+            case MEMBER_DEAD -> HandlerTrigger.MEMBER_DEAD;
+            case MEMBER_LEFT -> HandlerTrigger.MEMBER_LEFT;
+            case LEADER_CHANGED -> HandlerTrigger.LEADER_CHANGED;
+            case GROUP_LOST -> HandlerTrigger.GROUP_LOST;
+            case GROUP_RESOLVED -> HandlerTrigger.GROUP_RESOLVED;
+            case TROUBLE -> HandlerTrigger.TROUBLE;
+            case TROUBLE_ENDED -> HandlerTrigger.TROUBLE_ENDED;
+            case PATTERN -> HandlerTrigger.PATTERN;
+            case EVENT -> HandlerTrigger.EVENT;
+            case QUERY -> HandlerTrigger.QUERY;
+        };
     }
 
     private static String outputSuffix(CommandRun.Result result) {

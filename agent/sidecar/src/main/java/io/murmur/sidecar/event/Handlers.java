@@ -18,10 +18,12 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.QueryResponder;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.transport.Addresses;
+import io.murmur.telemetry.FeatureSignals;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,7 @@ public final class Handlers implements Observer, AutoCloseable {
     private final BuiltInQueries builtIn = new BuiltInQueries();
     private volatile @Nullable Node node;
     private volatile @Nullable EventInbox inbox;
+    private volatile FeatureSignals signals = FeatureSignals.NONE;
     private boolean closed;
 
     /**
@@ -73,7 +77,8 @@ public final class Handlers implements Observer, AutoCloseable {
      *
      * @param events selects the events that are addressed to this agent
      */
-    public synchronized void start(Node started, EventInbox events) {
+    public synchronized void start(Node started, EventInbox events, FeatureSignals recorder) {
+        signals = recorder;
         inbox = events;
         node = started;
         started.patterns().addListener(this::pattern);
@@ -208,26 +213,35 @@ public final class Handlers implements Observer, AutoCloseable {
         }
         QueryHeader inquiry = event.query();
         if (inquiry == null) {
-            trigger(new Occurrence(HandlerTrigger.EVENT, event.name(), fields(event, entry)));
+            trigger(
+                    new Occurrence(HandlerTrigger.EVENT, event.name(), fields(event, entry)),
+                    signals.causedBy(entry),
+                    output -> {});
         } else if (inquiry.selects(running.self().id())) {
             long expiryMillis = Version.millis(entry.version()) + inquiry.timeoutMillis() + SKEW_MILLIS;
             answer(
                     running,
                     inquiry,
-                    new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry), expiryMillis));
+                    new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry), expiryMillis),
+                    signals.causedBy(entry));
         }
     }
 
-    private void answer(Node running, QueryHeader inquiry, Occurrence query) {
+    private void answer(Node running, QueryHeader inquiry, Occurrence query, FeatureSignals caused) {
+        long startNanos = System.nanoTime();
+        BiConsumer<QueryResponder, byte[]> respond = (responder, text) -> {
+            running.queries().respond(running, inquiry, text);
+            caused.responded(responder, System.nanoTime() - startNanos);
+        };
         if (configured().stream().anyMatch(query::matches)) {
-            trigger(query, output -> running.queries().respond(running, inquiry, output));
+            trigger(query, caused, output -> respond.accept(QueryResponder.HANDLER, output));
             return;
         }
         // a built-in response may have to load classes, which must not block the event loop
         var _ = Thread.startVirtualThread(() -> {
             String answer = builtIn.respond(query.name());
             if (answer != null) {
-                running.queries().respond(running, inquiry, answer.getBytes(StandardCharsets.UTF_8));
+                respond.accept(QueryResponder.BUILT_IN, answer.getBytes(StandardCharsets.UTF_8));
             }
         });
     }
@@ -241,10 +255,10 @@ public final class Handlers implements Observer, AutoCloseable {
     }
 
     private void trigger(Occurrence occurrence) {
-        trigger(occurrence, output -> {});
+        trigger(occurrence, signals, output -> {});
     }
 
-    private synchronized void trigger(Occurrence occurrence, Consumer<byte[]> answer) {
+    private synchronized void trigger(Occurrence occurrence, FeatureSignals caused, Consumer<byte[]> answer) {
         List<HandlerSpec> now = configured();
         List<QueueKey> keys = now.stream().map(QueueKey::of).toList();
         if (!keys.containsAll(queues.keySet())) { // the configuration was reloaded
@@ -259,7 +273,7 @@ public final class Handlers implements Observer, AutoCloseable {
         for (HandlerSpec handler : now) {
             if (!closed && occurrence.matches(handler)) {
                 queues.computeIfAbsent(QueueKey.of(handler), _ -> new HandlerQueue(runs))
-                        .add(handler, occurrence, answer);
+                        .add(handler, occurrence, caused, answer);
             }
         }
     }

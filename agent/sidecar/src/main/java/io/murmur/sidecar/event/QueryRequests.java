@@ -8,6 +8,7 @@ import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.roster.Member;
+import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
 import io.murmur.sidecar.event.EventDocuments.ReplyDocument;
 import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
@@ -26,6 +27,7 @@ import io.murmur.sidecar.node.OpenQueries;
 import io.murmur.sidecar.node.OpenQueries.MemberResponse;
 import io.murmur.sidecar.service.TagRoutes;
 import io.murmur.sidecar.swarm.Counts;
+import io.murmur.telemetry.FeatureSignals;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,9 +57,11 @@ final class QueryRequests {
     private final Counts counts;
     private final Audience.Tags tags;
     private final MemberFinder finder;
+    private final FeatureSignals signals;
     private final SecureRandom random = new SecureRandom();
 
-    QueryRequests(Node node, EventRequests events, Counts counts, Audience.Tags tags) {
+    QueryRequests(Node node, EventRequests events, Counts counts, Audience.Tags tags, FeatureSignals signals) {
+        this.signals = signals;
         this.tags = tags;
         this.node = node;
         this.events = events;
@@ -84,8 +88,11 @@ final class QueryRequests {
                 .toList();
         Integer expected = expected(targets, asked, oneIn);
         try (OpenQueries.ResponseCollector gathering = gather(inquiry, expected)) {
-            events.send(request, audience, inquiry);
-            List<ReplyDocument> replies = replies(gathering.await(node, asked), asked);
+            long startNanos = System.nanoTime();
+            FeatureSignals sent = signals.causedBy(events.send(request, audience, inquiry));
+            List<MemberResponse> responses = gathering.await(node, asked);
+            sent.queried(outcome(expected, responses.size()), responses.size(), System.nanoTime() - startNanos);
+            List<ReplyDocument> replies = replies(responses, asked);
             return ApiResponse.json(
                     200,
                     new QueryDocument(
@@ -100,6 +107,13 @@ final class QueryRequests {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
         }
+    }
+
+    private static QueryOutcome outcome(@Nullable Integer expected, int responses) {
+        if (expected == null) {
+            return QueryOutcome.UNCOUNTED;
+        }
+        return responses < expected ? QueryOutcome.INCOMPLETE : QueryOutcome.COMPLETE;
     }
 
     private Targets targets(Audience audience, List<Where> where) throws ApiException {

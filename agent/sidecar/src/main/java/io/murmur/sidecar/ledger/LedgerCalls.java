@@ -3,6 +3,8 @@ package io.murmur.sidecar.ledger;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.backup.LedgerAdmin;
+import io.murmur.schema.MurmurAttributes.LockOperation;
+import io.murmur.schema.MurmurAttributes.LockOutcome;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Encodings;
@@ -42,12 +44,28 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         }
     }
 
-    /** Waits for the result without recording the latency, which depends on other clients, as for a lock. */
-    <T> T await(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
+    /**
+     * Waits for an operation on a lock, and records it. An acquisition depends on other clients, so its latency does
+     * not count as that of a request.
+     */
+    <T> T lock(LockOperation operation, Function<Ledger, CompletableFuture<T>> call, Function<T, LockOutcome> outcome)
+            throws ApiException {
+        long startNanos = System.nanoTime();
+        LockOutcome end = LockOutcome.FAILED;
+        String error = "";
         try {
-            return call.apply(ledger).join();
+            T result = call.apply(ledger).join();
+            end = outcome.apply(result);
+            return result;
         } catch (CompletionException e) {
+            error = Encodings.lower(LedgerException.of(e).reason());
             throw toApiException(e);
+        } finally {
+            long nanos = System.nanoTime() - startNanos;
+            host.lockSignals().locked(operation, end, error, nanos);
+            if (operation != LockOperation.ACQUIRE) {
+                host.recordRequest(nanos, error);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.transport.Addresses;
+import io.murmur.telemetry.FeatureSignals;
 import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.metric.LedgerGauges;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public final class LedgerHost implements AutoCloseable {
     private final LedgerMembers cards;
     private final LedgerNode member;
     private final @Nullable LedgerSignals signals;
+    private final FeatureSignals lockSignals;
     private final @Nullable LedgerGauges gauges;
     private Set<LedgerTrouble.Cause> causes = Set.of();
 
@@ -55,10 +57,16 @@ public final class LedgerHost implements AutoCloseable {
      * @param signals null if telemetry is disabled
      * @throws IllegalArgumentException if the address, the directory or a jar cannot be used
      */
-    public LedgerHost(Node node, LedgerGossip gossip, Supplier<Keyring> keys, @Nullable LedgerSignals signals) {
+    public LedgerHost(
+            Node node,
+            LedgerGossip gossip,
+            Supplier<Keyring> keys,
+            @Nullable LedgerSignals signals,
+            FeatureSignals lockSignals) {
         this.node = node;
         this.gossip = gossip;
         this.signals = signals;
+        this.lockSignals = lockSignals;
         this.roots = new LedgerRoots(node, gossip);
         this.cards = new LedgerMembers(node, gossip, keys, this::observe);
         LedgerLog.configure(node.config().log());
@@ -130,6 +138,10 @@ public final class LedgerHost implements AutoCloseable {
 
     public LedgerRoots roots() {
         return roots;
+    }
+
+    FeatureSignals lockSignals() {
+        return lockSignals;
     }
 
     /** Records a finished request. {@code error} is empty on success. */

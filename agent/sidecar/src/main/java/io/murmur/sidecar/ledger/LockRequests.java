@@ -4,6 +4,8 @@ import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.schema.MurmurAttributes.LockOperation;
+import io.murmur.schema.MurmurAttributes.LockOutcome;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
@@ -70,7 +72,12 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         if (Encodings.utf8OrNull(request.body()) == null) {
             throw new ApiException(Problem.badRequest("the value of a lock must be UTF-8"));
         }
-        LedgerLock lock = calls.await(ledger -> ledger.acquire(name, session, permits, Bytes.of(request.body()), wait));
+        LedgerLock lock = calls.lock(
+                LockOperation.ACQUIRE,
+                ledger -> ledger.acquire(name, session, permits, Bytes.of(request.body()), wait),
+                after -> after.holders().stream().anyMatch(holder -> holder.session() == session)
+                        ? LockOutcome.ACQUIRED
+                        : LockOutcome.HELD);
         for (LedgerLock.Holder holder : lock.holders()) {
             if (holder.session() == session) {
                 return ApiResponse.json(200, PermitDocument.of(holder));
@@ -84,7 +91,10 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse release() throws ApiException {
         String name = LedgerCalls.name(request);
         long session = session(request.sent(LedgerRoutes.SESSION));
-        calls.call(ledger -> ledger.release(name, session));
+        calls.lock(
+                LockOperation.RELEASE,
+                ledger -> ledger.release(name, session),
+                held -> held ? LockOutcome.RELEASED : LockOutcome.NOT_HELD);
         return ApiResponse.noContent();
     }
 

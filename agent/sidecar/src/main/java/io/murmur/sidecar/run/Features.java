@@ -45,6 +45,7 @@ import io.murmur.sidecar.voting.OwnCredentials;
 import io.murmur.sidecar.voting.QuorumTrouble;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.Watches;
+import io.murmur.telemetry.FeatureSignals;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -102,12 +103,13 @@ final class Features {
             String version,
             @Nullable AgentTelemetry telemetry)
             throws UnknownHostException, InterruptedException {
+        FeatureSignals signals = telemetry == null ? FeatureSignals.NONE : telemetry.features();
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
         Counts counts = new Counts(node, entries);
         Operations operations = Operations.of(node, keyring, source, keyEntries, Preflight::check);
 
-        Registrations registrations = add(new Registrations(node, catalogue));
+        Registrations registrations = add(new Registrations(node, catalogue, signals));
         if (node.config().hierarchical()) {
             add(new SwarmCopies(node, catalogue, remoteAgents));
         }
@@ -123,12 +125,12 @@ final class Features {
         add(DecisionRoutes.of(node, entries));
         LedgerHost ledger = startLedger(node, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
-        add(EventRoutes.of(node, entries, counts, watches, tags));
+        add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ChoiceRoutes(node, tags));
         add(new ServiceRoutes(node, services));
         add(new RegistrationRoutes(registrations, entries));
         add(new TagRoutes(registrations, entries));
-        add(new AdminRoutes(node, operations, version));
+        add(new AdminRoutes(node, operations, version, signals));
         add(operations.keys());
         add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
         add(Feature.every(1, () -> memory.check(node.view())));
@@ -138,7 +140,7 @@ final class Features {
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);
         }
-        handlers.start(node, tags.inbox(node));
+        handlers.start(node, tags.inbox(node), signals);
         return new Handles(operations, services, registrations, dns, ledger);
     }
 
@@ -150,7 +152,8 @@ final class Features {
                 node,
                 ledgerGossip,
                 operations.keys()::ring,
-                telemetry == null ? null : telemetry.ledger(node.config().telemetry()));
+                telemetry == null ? null : telemetry.ledger(node.config().telemetry()),
+                telemetry == null ? FeatureSignals.NONE : telemetry.features());
     }
 
     private void startVoting(Node node, Store store, @Nullable AgentTelemetry telemetry) {

@@ -100,7 +100,7 @@ public final class Sidecar implements AutoCloseable {
         try {
             if (config.telemetry().enabled()) {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
-                all.add(telemetry);
+                all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }
             node = Node.start(config, keyring, store, loop.next(), all, troubles);
             Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);

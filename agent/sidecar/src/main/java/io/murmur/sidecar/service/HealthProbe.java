@@ -3,9 +3,11 @@ package io.murmur.sidecar.service;
 import io.murmur.config.CheckSpec;
 import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
+import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.sidecar.access.TrustedCertificates;
 import io.murmur.sidecar.process.ChildProcess;
 import io.murmur.sidecar.process.PosixSignal;
+import io.murmur.telemetry.FeatureSignals;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -21,6 +23,23 @@ import java.util.concurrent.TimeoutException;
 /** Runs one health check of a service. */
 final class HealthProbe {
     private HealthProbe() {}
+
+    /** Runs the check and records it. The result's reason may quote a host or a path, so it is not recorded. */
+    static CheckResult run(ServiceSpec service, FeatureSignals signals) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        CheckResult result = run(service);
+        long nanos = System.nanoTime() - startNanos;
+        String error = nanos < service.check().timeout().nanos() ? "unhealthy" : "timeout";
+        signals.checked(kind(service.check()), service.label(), result.healthy() ? "" : error, nanos);
+        return result;
+    }
+
+    private static CheckKind kind(CheckSpec check) {
+        if (!check.http().isEmpty()) {
+            return CheckKind.HTTP;
+        }
+        return check.tcp().isEmpty() ? CheckKind.COMMAND : CheckKind.TCP;
+    }
 
     /** Runs the check on its own thread, and interrupts it on timeout. */
     static CheckResult run(ServiceSpec service) throws InterruptedException {

@@ -9,6 +9,7 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.publish.FactPublisher;
 import io.murmur.sidecar.service.RegistrationException.Reason;
 import io.murmur.sidecar.transport.Addresses;
+import io.murmur.telemetry.FeatureSignals;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
@@ -35,12 +36,14 @@ final class LocalServices implements AutoCloseable {
 
     private final Node node;
     private final FactPublisher publisher;
+    private final FeatureSignals signals;
     private final Map<String, Registration> services = new LinkedHashMap<>();
     private @Nullable ScheduledThreadPoolExecutor timer;
 
-    LocalServices(Node node, FactPublisher publisher) {
+    LocalServices(Node node, FactPublisher publisher, FeatureSignals signals) {
         this.node = node;
         this.publisher = publisher;
+        this.signals = signals;
     }
 
     /** A registered service. */
@@ -197,7 +200,7 @@ final class LocalServices implements AutoCloseable {
 
     private void check(Registration registration) {
         try {
-            onResult(registration, HealthProbe.run(registration.spec));
+            onResult(registration, HealthProbe.run(registration.spec, signals));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

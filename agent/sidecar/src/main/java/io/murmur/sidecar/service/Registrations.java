@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.publish.FactPublisher;
 import io.murmur.sidecar.service.RegistrationException.Reason;
+import io.murmur.telemetry.FeatureSignals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +36,11 @@ public final class Registrations implements Feature {
      *
      * @param catalogue must have observed the agent since it started
      */
-    public Registrations(Node node, Catalogue catalogue) {
+    public Registrations(Node node, Catalogue catalogue, FeatureSignals signals) {
         this.node = node;
         this.catalogue = catalogue;
         this.publisher = new FactPublisher(node);
-        this.local = new LocalServices(node, publisher);
+        this.local = new LocalServices(node, publisher, signals);
 
         catalogue.start(node);
     }

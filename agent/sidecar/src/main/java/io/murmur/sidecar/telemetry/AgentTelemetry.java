@@ -17,6 +17,8 @@ import io.murmur.sidecar.node.PatternWatch;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.service.Registrations;
+import io.murmur.telemetry.FeatureRecorder;
+import io.murmur.telemetry.FeatureSignals;
 import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.Telemetry;
@@ -28,6 +30,7 @@ import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.vocabulary.Loss;
@@ -63,6 +66,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final Pipeline pipeline;
     private final Telemetry telemetry;
     private final RequestSignals requests;
+    private final FeatureSignals features;
     private final Runnable closeRuntimeMetrics;
     private final LogBridge log;
 
@@ -80,6 +84,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         telemetry.observeTroubles(() -> kinds(troubles));
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
         this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, agent, policy, following);
+        this.features = new FeatureRecorder(openTelemetry, settings.metrics(), telemetry, policy);
         HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
         this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
         this.log = LogBridge.install(openTelemetry);
@@ -125,17 +130,27 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         return requests;
     }
 
+    /** Returns the instrumentation for checks, handlers, queries, locks and changes of keys. */
+    public FeatureSignals features() {
+        return features;
+    }
+
     /** Creates the instrumentation for the agent's ledger. */
     public LedgerSignals ledger(TelemetryConfig settings) {
         return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
     }
 
-    /** Starts reporting the node's state, members, decisions and swarm patterns. */
+    /** Starts reporting the node's state, members, lost groups, decisions and swarm patterns. */
     public void start(Node node) {
         telemetry.observeDecisions(node.decisions()::view);
         telemetry.observeState(() -> {
             View view = node.view();
             return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
+        });
+        telemetry.observeSwarm(() -> {
+            View view = node.view();
+            return new SwarmGauges.Reading(
+                    view.tree() == null ? 0 : view.tree().lost().size(), view.legacy());
         });
         PatternWatch watch = node.patterns();
         telemetry.observePatterns(() ->
@@ -166,14 +181,16 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case CLOCK -> AgentTrouble.CLOCK;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY -> AgentTrouble.MEMORY;
-            case KEY, KEYRING -> AgentTrouble.KEY;
+            case KEY -> AgentTrouble.KEY;
+            case KEYRING -> AgentTrouble.KEYRING;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case QUORUM -> AgentTrouble.QUORUM;
             case PASSPORT -> null; // has its own gauge, which only agents with passports export
             case LEDGER -> null; // has its own gauge, by cause
-            case LOST, TREE -> null; // the metrics of the tree show these
-            case TOPOLOGY -> null; // a planned state, which must not fire the alert for troubles
+            case TREE -> AgentTrouble.TREE;
+            case LOST -> null; // has its own gauge
+            case TOPOLOGY -> null; // the gauge of legacy agents shows it
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
         };
     }

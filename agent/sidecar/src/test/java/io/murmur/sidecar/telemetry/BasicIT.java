@@ -24,10 +24,12 @@ class BasicIT {
 
     private static final Pattern SERIES = Pattern.compile("(?<![:\\w])(murmur|jvm|otel)_\\w+(\\{[^}]*})?");
     /**
-     * Series that exist only after a death, a lost span or a pattern, or in a swarm with voters, passports or a ledger.
+     * Series that exist only after a death, a lost span or group, a gather or a pattern, during a rare trouble, or in a
+     * swarm with voters, passports, legacy agents or a ledger.
      */
     private static final Pattern CONDITIONAL = Pattern.compile(
-            "murmur_member_dead|error_type|\"quorum\"|murmur_(agent_voter|decision_|question_|passport_|ledger_|swarm_patterns)");
+            "murmur_member_dead|error_type|\"(quorum|keyring|tree)\"|murmur_(agent_voter|decision_|question_|passport_|ledger_"
+                    + "|swarm_patterns|swarm_legacy|hierarchy_lost_groups|gathers)");
 
     @TempDir
     private Path directory = Path.of("");

@@ -173,6 +173,7 @@ class ChainIT {
         Set<String> queried = new TreeSet<>();
         Dashboards.panels().forEach(panel -> queried.addAll(panel.metrics()));
         queried.removeIf(metric -> metric.startsWith("murmur_ledger_")); // no ledger here: see LedgerSwarmIT
+        queried.remove("murmur_hierarchy_lost_groups"); // no lost group here: see TreeSignalsIT
         prometheus.program().awaitNone("exported metrics", () -> {
             Set<String> missing = new TreeSet<>(queried);
             prometheus.get("/api/v1/label/__name__/values").forEach(name -> missing.remove(name.asText()));

@@ -10,6 +10,7 @@ import io.murmur.schema.MurmurSpans;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.testing.Ports;
+import io.murmur.telemetry.FeatureRecorder;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.export.ExportListener;
@@ -77,7 +78,11 @@ class SeriesIT {
                 int others = all.stream()
                         .mapToInt(metric -> metric.getData().getPoints().size())
                         .sum();
-                int worstCase = Telemetry.seriesMax() + REQUESTS + others + (failing ? 0 : OF_FAILURES);
+                int worstCase = Telemetry.seriesMax()
+                        + FeatureRecorder.SERIES
+                        + REQUESTS
+                        + others
+                        + (failing ? 0 : OF_FAILURES);
                 assertTrue(worstCase <= SERIES_MAX, worstCase + ", of which JVM and SDK " + others + ": " + names(all));
                 assertEquals(
                         Set.of("jvm", "otel"),

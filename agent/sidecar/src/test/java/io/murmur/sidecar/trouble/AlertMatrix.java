@@ -106,7 +106,12 @@ final class AlertMatrix {
                                     HALF, machine -> machine.agent().kill()),
                             deployment -> deployment.restart(HALF))
                     .fires("MurmurNoLeader", SOON, "orchard")
-                    .fires("MurmurMembersDead", SOON, "dan", "eve", "south", "orchard"),
+                    .fires("MurmurMembersDead", SOON, "dan", "eve", "south", "orchard")
+                    .mayFire("MurmurNoSwarmLeader"),
+            Row.of("lost group", groups(), deployment -> deployment.isolateGroupOf("fay"), Deployment::heal)
+                    .fires("MurmurGroupLost", Duration.ofMinutes(3), "orchard")
+                    // the side without the top has none until it forms its own
+                    .mayFire("MurmurNoSwarmLeader"),
             Row.of(
                             "target away",
                             Layout.flat(FOUR).direct(),

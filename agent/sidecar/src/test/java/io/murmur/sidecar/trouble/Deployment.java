@@ -193,6 +193,18 @@ final class Deployment implements AutoCloseable {
         relay.partition(List.of(ports(one), ports(other)));
     }
 
+    /** Waits until the swarm has several groups, then partitions an agent's group from the others. */
+    void isolateGroupOf(String name) throws Exception {
+        Machine machine = machine(name);
+        machine.agent().await("the group splits", () -> machine.group().size() < machines.size());
+        List<String> group = machine.group();
+        partition(
+                group,
+                machines.keySet().stream()
+                        .filter(other -> !group.contains(other))
+                        .toList());
+    }
+
     private List<Integer> ports(List<String> names) {
         return names.stream().map(name -> machine(name).port()).toList();
     }

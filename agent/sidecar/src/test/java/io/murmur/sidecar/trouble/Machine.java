@@ -179,11 +179,18 @@ final class Machine implements AutoCloseable {
 
     /** Returns the agent's count of the whole swarm, or 0 if it has none. */
     int counted() throws IOException, InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(api + "/v1/count")).build();
-        JsonNode response = new ObjectMapper()
+        return get("/v1/count").path("live").asInt();
+    }
+
+    /** Returns the names of the members of the agent's group. */
+    List<String> group() throws IOException, InterruptedException {
+        return get("/v1/members?group=true").path("members").findValuesAsText("name");
+    }
+
+    private JsonNode get(String path) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(api + path)).build();
+        return new ObjectMapper()
                 .readTree(HTTP.send(request, BodyHandlers.ofString()).body());
-        return response.path("live").asInt();
     }
 
     @Override

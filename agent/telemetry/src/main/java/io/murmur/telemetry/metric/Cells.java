@@ -50,6 +50,11 @@ public final class Cells {
     static final int CHANGES = allocate(MurmurMetrics.HIERARCHY_CHANGES, Series.CHANGES);
     static final int REFUSALS = allocate(MurmurMetrics.HIERARCHY_REFUSALS, Series.REFUSALS);
     static final int COUNTS = allocate(MurmurMetrics.HIERARCHY_COUNTS, Series.COUNTS);
+    static final int GATHERS = allocate(MurmurMetrics.GATHERS, Series.GATHERS, Presence.ONCE_COUNTED);
+    static final int LOOKUPS = allocate(MurmurMetrics.LOOKUPS, Series.LOOKUPS);
+    static final int SUBSCRIPTIONS = allocate(MurmurMetrics.SUBSCRIPTION_CHANGES, Series.SUBSCRIPTIONS);
+    static final int FACTS = allocate(MurmurMetrics.FACTS, Series.FACTS);
+    static final int OWNERS_GONE = allocate(MurmurMetrics.OWNER_EXPIRATIONS, Series.PLAIN);
     static final int JOBS = allocate(MurmurMetrics.MULTICAST_JOBS, Series.PLAIN);
     static final int JOB_ENTRIES = allocate(MurmurMetrics.MULTICAST_ENTRIES, Series.PLAIN);
     static final int ABANDONMENTS = allocate(MurmurMetrics.MULTICAST_ABANDONMENTS, Series.PLAIN);
@@ -75,13 +80,21 @@ public final class Cells {
 
     private Cells() {}
 
+    /** When the series of a counter are exported. */
+    enum Presence {
+        ALWAYS,
+        /** Once the agent knows a voter set. */
+        WITH_VOTERS,
+        /** In the basic set, only those that are not zero, because most agents never count any. */
+        ONCE_COUNTED
+    }
+
     /**
      * A counter and its cells.
      *
      * @param first the cell of the first series
-     * @param needsVoters whether it is exported only once the agent knows a voter set
      */
-    record Family(Signal.Metric metric, int first, List<Attributes> series, boolean needsVoters) {
+    record Family(Signal.Metric metric, int first, List<Attributes> series, Presence presence) {
         /** Returns the index after the last cell. */
         int end() {
             return first + series.size();
@@ -89,16 +102,16 @@ public final class Cells {
     }
 
     private static int allocate(Signal.Metric metric, List<Attributes> series) {
-        return allocate(metric, series, false);
+        return allocate(metric, series, Presence.ALWAYS);
     }
 
     private static int allocateForVoters(Signal.Metric metric, List<Attributes> series) {
-        return allocate(metric, series, true);
+        return allocate(metric, series, Presence.WITH_VOTERS);
     }
 
-    private static int allocate(Signal.Metric metric, List<Attributes> series, boolean needsVoters) {
+    private static int allocate(Signal.Metric metric, List<Attributes> series, Presence presence) {
         int first = ALLOCATED.isEmpty() ? 0 : ALLOCATED.getLast().end();
-        ALLOCATED.add(new Family(metric, first, series, needsVoters));
+        ALLOCATED.add(new Family(metric, first, series, presence));
         return first;
     }
 }

@@ -10,10 +10,11 @@ import java.util.Map;
 
 /**
  * Exposes tallies as asynchronous counters, which are summed only at collection. Every series is exported from the
- * start at 0, because a rate would miss the first increment of a series that starts with it. Voting counters appear
- * only once an agent knows a voter set, since most swarms have none.
+ * start at 0, because a rate would miss the first increment of a series that starts with it. {@link Cells.Presence}
+ * has the exceptions, which keep the basic set small.
  */
 public final class Counters implements AutoCloseable {
+    private final MetricSet set;
     private final List<Tally> tallies;
     private final List<ObservableLongCounter> counters = new ArrayList<>();
 
@@ -23,6 +24,7 @@ public final class Counters implements AutoCloseable {
      * @param tallies one for each thread
      */
     public Counters(Meter meter, MetricSet set, List<Tally> tallies) {
+        this.set = set;
         this.tallies = List.copyOf(tallies);
         for (Cells.Family family : Cells.FAMILIES) {
             Map<Attributes, List<Integer>> exported = set.group(family.metric(), family.series());
@@ -37,9 +39,10 @@ public final class Counters implements AutoCloseable {
 
     private void observe(
             Cells.Family family, Map<Attributes, List<Integer>> exported, ObservableLongMeasurement measurement) {
-        if (family.needsVoters() && tallies.stream().noneMatch(Tally::knowsVoters)) {
+        if (family.presence() == Cells.Presence.WITH_VOTERS && tallies.stream().noneMatch(Tally::knowsVoters)) {
             return;
         }
+        boolean omitsZero = set == MetricSet.BASIC && family.presence() == Cells.Presence.ONCE_COUNTED;
         exported.forEach((series, cells) -> {
             long sum = 0;
             for (int cell : cells) {
@@ -47,7 +50,9 @@ public final class Counters implements AutoCloseable {
                     sum += tally.read(family.first() + cell);
                 }
             }
-            measurement.record(sum, series);
+            if (sum > 0 || !omitsZero) {
+                measurement.record(sum, series);
+            }
         });
     }
 

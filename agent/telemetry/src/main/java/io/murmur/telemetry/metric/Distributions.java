@@ -1,19 +1,23 @@
 package io.murmur.telemetry.metric;
 
 import io.murmur.hierarchical.election.ElectionEvent;
+import io.murmur.hierarchical.gather.GatherEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.telemetry.vocabulary.Series;
+import io.murmur.telemetry.vocabulary.SwarmVocabulary;
 import io.opentelemetry.context.Context;
 
 /**
- * Records histograms: the duration of exchanges, probes, elections and decisions, and the propagation delay and hop
- * count of entries.
+ * Records histograms: the duration of exchanges, probes, elections, gathers, lookups and decisions, and the propagation
+ * delay and hop count of entries.
  */
 public final class Distributions {
-    /** Exchanges, probes and elections have attributes. Delays, hops and decisions have one series each. */
-    public static final int SERIES = Series.AGREEMENTS.size() + Series.PROBES.size() + Series.LEVELS.size() + 3;
+    /** Exchanges, probes, elections and gathers have attributes. The other four have one series each. */
+    public static final int SERIES =
+            Series.AGREEMENTS.size() + Series.PROBES.size() + Series.LEVELS.size() + Series.GATHER_KINDS.size() + 4;
 
     private static final double NANOS = 1e-9;
 
@@ -58,6 +62,14 @@ public final class Distributions {
                 histograms.record(Measure.ELECTIONS, level, won.candidacyNanos() * NANOS, context);
             case DecisionEvent.Agreed agreed ->
                 histograms.record(Measure.DECISIONS, 0, agreed.durationNanos() * NANOS, context);
+            case GatherEvent.Completed<?> gather ->
+                histograms.record(
+                        Measure.GATHERS,
+                        SwarmVocabulary.of(gather.query()).ordinal(),
+                        gather.result().durationNanos() * NANOS,
+                        context);
+            case IndexEvent.Answered lookup
+            when lookup.first() -> histograms.record(Measure.LOOKUPS, 0, lookup.waitedNanos() * NANOS, context);
             case Event.Extended _ -> {}
         }
     }

@@ -108,8 +108,13 @@ public final class Gauges implements AutoCloseable {
     @SuppressWarnings("EnumOrdinal") // series are in enum order
     private void troubles(Set<AgentTrouble> now) {
         for (AgentTrouble trouble : AgentTrouble.values()) {
-            // Only swarms with voters export the quorum series.
-            if (trouble != AgentTrouble.QUORUM || hasVoters.getAsBoolean()) {
+            // Rare troubles do not add to the series of every agent.
+            boolean exported = switch (trouble) {
+                case QUORUM -> hasVoters.getAsBoolean();
+                case KEYRING, TREE -> now.contains(trouble);
+                default -> true;
+            };
+            if (exported) {
                 troubles.record(now.contains(trouble) ? 1 : 0, Series.TROUBLES.get(trouble.ordinal()));
             }
         }

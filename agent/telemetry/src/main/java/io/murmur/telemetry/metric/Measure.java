@@ -40,6 +40,11 @@ record Measure(Signal.Metric metric, int number, List<Attributes> series, List<D
 
     static final Measure DECISIONS = of(MurmurMetrics.DECISION_DURATION, Series.PLAIN, SECONDS);
 
+    /** By {@link io.murmur.schema.MurmurAttributes.GatherKind}. */
+    static final Measure GATHERS = of(MurmurMetrics.GATHER_DURATION, Series.GATHER_KINDS, SECONDS);
+
+    static final Measure LOOKUPS = of(MurmurMetrics.LOOKUP_DURATION, Series.PLAIN, SECONDS);
+
     static final List<Measure> ALL = List.copyOf(NUMBERED);
 
     private static Measure of(Signal.Metric metric, List<Attributes> series, List<Double> bounds) {

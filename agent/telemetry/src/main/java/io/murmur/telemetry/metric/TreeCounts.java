@@ -2,13 +2,22 @@ package io.murmur.telemetry.metric;
 
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.election.ElectionRejection;
+import io.murmur.hierarchical.facts.FactEvent;
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.index.IndexEvent;
+import io.murmur.hierarchical.legacy.LegacyEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
+import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
 import io.murmur.schema.MurmurAttributes.ElectionStep;
+import io.murmur.schema.MurmurAttributes.FactAction;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;
+import io.murmur.schema.MurmurAttributes.SubscriptionChange;
+import io.murmur.telemetry.vocabulary.SwarmVocabulary;
 import io.murmur.telemetry.vocabulary.TreeVocabulary;
 
 /** Maps the events of the hierarchical kernel to {@link Cells}. */
@@ -29,7 +38,29 @@ final class TreeCounts {
             case TreeEvent other -> count(other, tally);
             case SpreadEvent spread -> count(spread, tally);
             case DecisionEvent decision -> count(decision, tally);
+            case GatherEvent.Completed<?> gather ->
+                tally.add(
+                        Cells.GATHERS
+                                + SwarmVocabulary.of(gather.result().outcome()).ordinal(),
+                        1);
+            case IndexEvent index -> count(index, tally);
+            case TopEvent top ->
+                tally.add(Cells.CHANGES + SwarmVocabulary.of(top).ordinal(), 1);
+            case LegacyEvent _ -> tally.add(Cells.CHANGES + HierarchyChange.LEGACY.ordinal(), 1);
+            case FactEvent.Dropped facts -> tally.add(Cells.FACTS + FactAction.DROPPED.ordinal(), facts.entries());
+            case FactEvent.Rewritten facts -> tally.add(Cells.FACTS + FactAction.REWRITTEN.ordinal(), facts.entries());
+            case OwnersGone gone -> tally.add(Cells.OWNERS_GONE, gone.owners());
             default -> {}
+        }
+    }
+
+    private static void count(IndexEvent event, Tally tally) {
+        SubscriptionChange change = SwarmVocabulary.of(event);
+        if (change != null) {
+            tally.add(Cells.SUBSCRIPTIONS + change.ordinal(), 1);
+        } else if (event instanceof IndexEvent.Answered first) {
+            tally.add(
+                    Cells.LOOKUPS + SwarmVocabulary.of(first.lookup().status()).ordinal(), 1);
         }
     }
 

@@ -1,8 +1,16 @@
 package io.murmur.telemetry.trace;
 
 import io.murmur.hierarchical.election.ElectionEvent;
+import io.murmur.hierarchical.facts.FactEvent;
+import io.murmur.hierarchical.gather.Coverage;
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.index.IndexEvent;
+import io.murmur.hierarchical.index.LookupStatus;
+import io.murmur.hierarchical.legacy.LegacyEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
+import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.host.Event;
@@ -13,6 +21,8 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.ContentFetchOutcome;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
 import io.murmur.schema.MurmurAttributes.ExchangeOutcome;
+import io.murmur.schema.MurmurAttributes.GatherOutcome;
+import io.murmur.schema.MurmurAttributes.LookupOutcome;
 import io.murmur.schema.MurmurAttributes.MessageFamily;
 import io.murmur.schema.MurmurAttributes.MulticastStep;
 import io.murmur.schema.MurmurAttributes.ProbeOutcome;
@@ -20,6 +30,7 @@ import io.murmur.schema.MurmurAttributes.StateMergeOutcome;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.trace.QuestionTraces.QuestionSpan;
 import io.murmur.telemetry.vocabulary.Change;
+import io.murmur.telemetry.vocabulary.SwarmVocabulary;
 import io.murmur.telemetry.vocabulary.TreeVocabulary;
 import io.murmur.telemetry.vocabulary.Vocabulary;
 import io.opentelemetry.api.common.AttributeKey;
@@ -176,7 +187,9 @@ public final class Spans {
                     rejected(MessageFamily.ELECTION, e.from(), Vocabulary.error(e.reason()));
                 case TreeEvent.Rejected e -> rejected(MessageFamily.TREE, e.from(), Vocabulary.error(e.reason()));
                 case TreeEvent.Counted _, TreeEvent.CountTimedOut _ -> count((TreeEvent) event);
-                case TreeEvent _ -> change(event);
+                case GatherEvent.Completed<?> e -> gather(e);
+                case IndexEvent.Answered e when e.first() -> lookup(e);
+                case TreeEvent _, TopEvent _, IndexEvent _, LegacyEvent _, FactEvent _, OwnersGone _ -> change(event);
                 case SpreadEvent e -> multicast(e);
                 case DecisionEvent.Voted e ->
                     child(
@@ -262,6 +275,42 @@ public final class Spans {
             CountOutcome outcome = Objects.requireNonNull(TreeVocabulary.outcome(event));
             root(MurmurSpans.countClient(tracer, outcome));
             if (outcome == CountOutcome.UNANSWERED) {
+                fail(outcome.value());
+            }
+        }
+
+        /** A partial answer is no error: it says whom it covers. */
+        private void gather(GatherEvent.Completed<?> gather) {
+            durationNanos = gather.result().durationNanos();
+            Coverage covered = gather.result().coverage();
+            GatherOutcome outcome = SwarmVocabulary.of(gather.result().outcome());
+            root(MurmurSpans.gatherClient(
+                    tracer,
+                    covered.agents(),
+                    covered.groups(),
+                    covered.missingAgents(),
+                    covered.missingGroups(),
+                    SwarmVocabulary.of(gather.query()),
+                    outcome));
+            if (outcome != GatherOutcome.WHOLE && outcome != GatherOutcome.PARTIAL) {
+                fail(outcome.value());
+            }
+        }
+
+        private void lookup(IndexEvent.Answered answer) {
+            durationNanos = answer.waitedNanos();
+            LookupStatus status = answer.lookup().status();
+            Coverage covered = status.coverage();
+            LookupOutcome outcome = SwarmVocabulary.of(status);
+            root(MurmurSpans.lookupClient(
+                    tracer,
+                    covered.agents(),
+                    covered.groups(),
+                    covered.missingGroups(),
+                    status.instances(),
+                    outcome,
+                    answer.service()));
+            if (status.freshness() != LookupStatus.Freshness.CURRENT) {
                 fail(outcome.value());
             }
         }

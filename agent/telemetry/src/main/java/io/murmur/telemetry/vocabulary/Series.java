@@ -14,12 +14,17 @@ import io.murmur.schema.MurmurAttributes.ContentFetchOutcome;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
 import io.murmur.schema.MurmurAttributes.ElectionStep;
 import io.murmur.schema.MurmurAttributes.ExchangeOutcome;
+import io.murmur.schema.MurmurAttributes.FactAction;
+import io.murmur.schema.MurmurAttributes.GatherKind;
+import io.murmur.schema.MurmurAttributes.GatherOutcome;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;
 import io.murmur.schema.MurmurAttributes.LeaderResignationReason;
+import io.murmur.schema.MurmurAttributes.LookupOutcome;
 import io.murmur.schema.MurmurAttributes.MessageFamily;
 import io.murmur.schema.MurmurAttributes.NetworkIoDirection;
 import io.murmur.schema.MurmurAttributes.QuestionState;
 import io.murmur.schema.MurmurAttributes.StateMergeOutcome;
+import io.murmur.schema.MurmurAttributes.SubscriptionChange;
 import io.murmur.schema.MurmurAttributes.TraceContextOutcome;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
@@ -116,6 +121,26 @@ public final class Series {
     /** By {@link CountOutcome}. */
     public static final List<Attributes> COUNTS =
             each(MurmurAttributes.COUNT_OUTCOME, CountOutcome.values(), CountOutcome::value);
+
+    /** By {@link GatherKind}. */
+    public static final List<Attributes> GATHER_KINDS =
+            each(MurmurAttributes.GATHER_KIND, GatherKind.values(), GatherKind::value);
+
+    /** By {@link GatherOutcome}. */
+    public static final List<Attributes> GATHERS =
+            each(MurmurAttributes.GATHER_OUTCOME, GatherOutcome.values(), GatherOutcome::value);
+
+    /** By {@link LookupOutcome}. */
+    public static final List<Attributes> LOOKUPS =
+            each(MurmurAttributes.LOOKUP_OUTCOME, LookupOutcome.values(), LookupOutcome::value);
+
+    /** By {@link SubscriptionChange}. */
+    public static final List<Attributes> SUBSCRIPTIONS =
+            each(MurmurAttributes.SUBSCRIPTION_CHANGE, SubscriptionChange.values(), SubscriptionChange::value);
+
+    /** By {@link FactAction}. */
+    public static final List<Attributes> FACTS =
+            each(MurmurAttributes.FACT_ACTION, FactAction.values(), FactAction::value);
 
     /** Election rejections by {@link ElectionRejection}, tree rejections by {@link TreeEvent.Reason}, then multicast. */
     public static final List<Attributes> REFUSALS = concat(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TreeChange {
     /** Creates the builder of a log record about a group. */
-    private interface GroupEmitter {
+    interface GroupEmitter {
         LogRecordBuilder builder(Logger logger, String group, long level);
     }
 
@@ -37,7 +37,7 @@ public final class TreeChange {
                 of(ChangeType.ABANDONMENT, MurmurEvents::groupAbandonment, e.level(), e.group());
             case TreeEvent.Listed e -> withoutLogEvent(ChangeType.LISTING, e.level(), e.group());
             case TreeEvent.Referred _ -> new Change(ChangeType.REFERRAL, null, Attributes.empty());
-            default -> null;
+            default -> SwarmChange.of(event);
         };
     }
 
@@ -87,7 +87,7 @@ public final class TreeChange {
             case SpreadEvent.Announced _ -> 13;
             case SpreadEvent.Abandoned e -> e.to() + 14;
             case SpreadEvent.Rejected e -> e.from() + 15;
-            default -> 0;
+            default -> SwarmChange.discriminator(event);
         };
     }
 
@@ -158,7 +158,7 @@ public final class TreeChange {
                 attributes.build());
     }
 
-    private static Change of(ChangeType type, GroupEmitter event, int level, long group) {
+    static Change of(ChangeType type, GroupEmitter event, int level, long group) {
         String id = Vocabulary.id(group);
         return new Change(
                 type,
@@ -174,7 +174,7 @@ public final class TreeChange {
         return group(level, group).put(MurmurAttributes.ELECTION_TERM, term);
     }
 
-    private static AttributesBuilder group(int level, long group) {
+    static AttributesBuilder group(int level, long group) {
         return Attributes.builder()
                 .put(MurmurAttributes.GROUP_ID, Vocabulary.id(group))
                 .put(MurmurAttributes.GROUP_LEVEL, (long) level);

@@ -1,0 +1,207 @@
+package io.murmur.telemetry;
+
+import io.murmur.protocol.state.Entry;
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.CheckKind;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.HandlerTrigger;
+import io.murmur.schema.MurmurAttributes.KeyringStep;
+import io.murmur.schema.MurmurAttributes.LockOperation;
+import io.murmur.schema.MurmurAttributes.LockOutcome;
+import io.murmur.schema.MurmurAttributes.QueryOutcome;
+import io.murmur.schema.MurmurAttributes.QueryResponder;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.schema.MurmurMetrics;
+import io.murmur.schema.MurmurSpans;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.EntrySpans;
+import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.vocabulary.Instrumentation;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.common.AttributesBuilder;
+import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records {@link FeatureSignals} with OpenTelemetry. An operation that a request or an entry causes has a span only if
+ * its cause has one, so traces are complete. The policy samples the others, such as periodic checks.
+ */
+public final class FeatureRecorder implements FeatureSignals {
+    /** The upper bound on the number of series. A change of keys has at most five kinds of error. */
+    public static final int SERIES = CheckKind.values().length * ServiceHealth.values().length
+            + HandlerTrigger.values().length
+            + QueryOutcome.values().length
+            + QueryResponder.values().length
+            + LockOutcome.values().length
+            + 1 // both operations on a lock can fail
+            + KeyringStep.values().length * 6;
+
+    /** Ranges from a check on loopback to a long wait for a lock. */
+    private static final List<Double> SECONDS = List.of(.001, .005, .025, .1, .25, 1., 2.5, 10., 60.);
+
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final Instruments instruments;
+    private final Tracer tracer;
+    private final SpanPolicy policy;
+    private final EntrySpans entries;
+
+    /** The span of the causing entry: invalid if it has none, and null if no entry is the cause. */
+    private final @Nullable SpanContext cause;
+
+    private record Instruments(
+            DoubleHistogram checks,
+            DoubleHistogram handlers,
+            DoubleHistogram queries,
+            DoubleHistogram responses,
+            DoubleHistogram locks,
+            DoubleHistogram keys) {
+        Instruments(Meter meter) {
+            this(
+                    seconds(MurmurMetrics.checkDuration(meter)),
+                    seconds(MurmurMetrics.handlerDuration(meter)),
+                    seconds(MurmurMetrics.queryDuration(meter)),
+                    seconds(MurmurMetrics.queryResponseDuration(meter)),
+                    seconds(MurmurMetrics.lockDuration(meter)),
+                    seconds(MurmurMetrics.keyringChangeDuration(meter)));
+        }
+
+        private static DoubleHistogram seconds(DoubleHistogramBuilder builder) {
+            return builder.setExplicitBucketBoundariesAdvice(SECONDS).build();
+        }
+    }
+
+    /**
+     * Creates the instrumentation.
+     *
+     * @param set the basic set has none of these metrics
+     * @param telemetry the agent's telemetry, which traces its entries
+     */
+    public FeatureRecorder(OpenTelemetry openTelemetry, MetricSet set, Telemetry telemetry, SpanPolicy policy) {
+        instruments =
+                new Instruments(Instrumentation.meter(set == MetricSet.ALL ? openTelemetry : OpenTelemetry.noop()));
+        tracer = Instrumentation.tracer(openTelemetry);
+        entries = telemetry.entrySpans();
+        cause = null;
+        this.policy = policy;
+    }
+
+    private FeatureRecorder(FeatureRecorder base, SpanContext cause) {
+        instruments = base.instruments;
+        tracer = base.tracer;
+        entries = base.entries;
+        policy = base.policy;
+        this.cause = cause;
+    }
+
+    @Override
+    public FeatureSignals causedBy(Entry entry) {
+        return new FeatureRecorder(this, entries.find(entry));
+    }
+
+    @Override
+    public void checked(CheckKind kind, String service, String error, long nanos) {
+        ServiceHealth health = error.isEmpty() ? ServiceHealth.HEALTHY : ServiceHealth.UNHEALTHY;
+        Context span = trace(ofCause(), () -> MurmurSpans.checkInternal(tracer, kind, health, service), error, nanos);
+        Attributes series = Attributes.of(
+                MurmurAttributes.CHECK_KIND, kind.value(), MurmurAttributes.SERVICE_HEALTH, health.value());
+        instruments.checks.record(nanos / NANOS_PER_SECOND, series, span);
+    }
+
+    @Override
+    public void handled(HandlerTrigger trigger, HandlerRun run, long nanos) {
+        Context span = trace(ofCause(), () -> handlerSpan(trigger, run), run.error(), nanos);
+        if (run.outcome() != HandlerOutcome.DROPPED) {
+            Attributes series = Attributes.of(MurmurAttributes.HANDLER_TRIGGER, trigger.value());
+            instruments.handlers.record(nanos / NANOS_PER_SECOND, series, span);
+        }
+    }
+
+    private SpanBuilder handlerSpan(HandlerTrigger trigger, HandlerRun run) {
+        SpanBuilder span = MurmurSpans.handlerInternal(tracer, run.outcome(), trigger);
+        return run.exitCode() < 0 ? span : span.setAttribute(MurmurAttributes.HANDLER_EXIT_CODE, (long) run.exitCode());
+    }
+
+    /** The request and the entry are sampled independently unless the application sent a trace context. */
+    @Override
+    public void queried(QueryOutcome outcome, int responses, long nanos) {
+        Context request = ofRequest();
+        String error = outcome == QueryOutcome.INCOMPLETE ? outcome.value() : "";
+        Context span = trace(request == null ? ofCause() : request, () -> querySpan(outcome, responses), error, nanos);
+        Attributes series = Attributes.of(MurmurAttributes.QUERY_OUTCOME, outcome.value());
+        instruments.queries.record(nanos / NANOS_PER_SECOND, series, span);
+    }
+
+    private SpanBuilder querySpan(QueryOutcome outcome, int responses) {
+        SpanBuilder span = MurmurSpans.queryClient(tracer, outcome, responses);
+        return cause != null && cause.isValid() ? span.addLink(cause) : span;
+    }
+
+    @Override
+    public void responded(QueryResponder responder, long nanos) {
+        Context span = trace(ofCause(), () -> MurmurSpans.queryServer(tracer, responder), "", nanos);
+        Attributes series = Attributes.of(MurmurAttributes.QUERY_RESPONDER, responder.value());
+        instruments.responses.record(nanos / NANOS_PER_SECOND, series, span);
+    }
+
+    @Override
+    public void locked(LockOperation operation, LockOutcome outcome, String error, long nanos) {
+        Context span = trace(ofRequest(), () -> MurmurSpans.lockClient(tracer, operation, outcome), error, nanos);
+        Attributes series = Attributes.of(
+                MurmurAttributes.LOCK_OPERATION, operation.value(), MurmurAttributes.LOCK_OUTCOME, outcome.value());
+        instruments.locks.record(nanos / NANOS_PER_SECOND, series, span);
+    }
+
+    @Override
+    public void keysChanged(KeyringStep step, String error, long nanos) {
+        Context span = trace(ofRequest(), () -> MurmurSpans.keyringInternal(tracer, step), error, nanos);
+        AttributesBuilder series = Attributes.builder().put(MurmurAttributes.KEYRING_STEP, step.value());
+        if (!error.isEmpty()) {
+            series.put(MurmurAttributes.ERROR_TYPE, error);
+        }
+        instruments.keys.record(nanos / NANOS_PER_SECOND, series.build(), span);
+    }
+
+    /** Returns the parent under the causing entry or, without one, a new trace. Null if it is not sampled. */
+    private @Nullable Context ofCause() {
+        if (cause == null) {
+            return policy.samples(ThreadLocalRandom.current().nextLong()) ? Context.root() : null;
+        }
+        return cause.isValid() ? Context.root().with(Span.wrap(cause)) : null;
+    }
+
+    /** Returns the context of the current thread's request, or null if it is not sampled. */
+    private static @Nullable Context ofRequest() {
+        return Span.current().getSpanContext().isSampled() ? Context.current() : null;
+    }
+
+    /** Records a span that ends now, unless {@code parent} is null. Returns the context for an exemplar. */
+    private static Context trace(@Nullable Context parent, Supplier<SpanBuilder> builder, String error, long nanos) {
+        if (parent == null) {
+            return Context.root();
+        }
+        Instant now = Instant.now();
+        Span span = builder.get()
+                .setParent(parent)
+                .setStartTimestamp(now.minusNanos(nanos))
+                .startSpan();
+        if (!error.isEmpty()) {
+            span.setAttribute(MurmurAttributes.ERROR_TYPE, error).setStatus(StatusCode.ERROR);
+        }
+        span.end(now);
+        return Context.root().with(span);
+    }
+}

@@ -1,0 +1,64 @@
+package io.murmur.telemetry;
+
+import io.murmur.protocol.state.Entry;
+import io.murmur.schema.MurmurAttributes.CheckKind;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.HandlerTrigger;
+import io.murmur.schema.MurmurAttributes.KeyringStep;
+import io.murmur.schema.MurmurAttributes.LockOperation;
+import io.murmur.schema.MurmurAttributes.LockOutcome;
+import io.murmur.schema.MurmurAttributes.QueryOutcome;
+import io.murmur.schema.MurmurAttributes.QueryResponder;
+
+/**
+ * Records the operations that a host runs outside the kernel. Call a method when its operation has just ended, with its
+ * duration. An {@code error} is one of a few fixed words, and empty on success. Thread-safe.
+ */
+public interface FeatureSignals {
+    /** Records nothing, and loads no class of OpenTelemetry. */
+    FeatureSignals NONE = new FeatureSignals() {};
+
+    /**
+     * Returns signals for the work that an event or query causes, whose spans join the trace of its entry. Call it soon
+     * after {@link Telemetry} has recorded the entry's write or arrival.
+     */
+    default FeatureSignals causedBy(Entry entry) {
+        return this;
+    }
+
+    /** Records a service's health check. */
+    default void checked(CheckKind kind, String service, String error, long nanos) {}
+
+    /** Records a handler's run. */
+    default void handled(HandlerTrigger trigger, HandlerRun run, long nanos) {}
+
+    /** Records a query that this agent sent. Call it on the request's thread. */
+    default void queried(QueryOutcome outcome, int responses, long nanos) {}
+
+    /** Records this agent's response to a query. */
+    default void responded(QueryResponder responder, long nanos) {}
+
+    /** Records an operation on a lock. Call it on the request's thread. */
+    default void locked(LockOperation operation, LockOutcome outcome, String error, long nanos) {}
+
+    /** Records a change of the swarm's keys. Call it on the request's thread. */
+    default void keysChanged(KeyringStep step, String error, long nanos) {}
+
+    /**
+     * How a handler's run ended.
+     *
+     * @param exitCode negative if the command did not exit
+     */
+    record HandlerRun(HandlerOutcome outcome, int exitCode, String error) {
+        public static final HandlerRun QUEUE_FULL = new HandlerRun(HandlerOutcome.DROPPED, -1, "queue_full");
+        public static final HandlerRun EXPIRED = new HandlerRun(HandlerOutcome.DROPPED, -1, "expired");
+        public static final HandlerRun NOT_STARTED = new HandlerRun(HandlerOutcome.FAILED, -1, "not_started");
+        public static final HandlerRun TIMED_OUT = new HandlerRun(HandlerOutcome.FAILED, -1, "timeout");
+
+        public static HandlerRun exited(int code) {
+            return code == 0
+                    ? new HandlerRun(HandlerOutcome.SUCCEEDED, code, "")
+                    : new HandlerRun(HandlerOutcome.FAILED, code, "exit_code");
+        }
+    }
+}

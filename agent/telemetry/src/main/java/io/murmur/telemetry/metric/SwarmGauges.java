@@ -1,0 +1,51 @@
+package io.murmur.telemetry.metric;
+
+import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurMetrics;
+import io.murmur.telemetry.vocabulary.SwarmVocabulary;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Gauges of what every agent knows about the whole swarm. A swarm without lost groups or legacy agents has no series. */
+public final class SwarmGauges implements AutoCloseable {
+    public static final int SERIES = 1 + LegacyEvidence.Kind.values().length;
+
+    private final ObservableLongMeasurement lost;
+    private final ObservableLongMeasurement legacy;
+    private final BatchCallback callback;
+    private volatile Supplier<Reading> source = () -> new Reading(0, List.of());
+
+    /** What an agent knows at present. */
+    public record Reading(int lostGroups, List<LegacyEvidence> legacy) {}
+
+    public SwarmGauges(Meter meter) {
+        lost = MurmurMetrics.hierarchyLostGroups(meter).buildObserver();
+        legacy = MurmurMetrics.swarmLegacy(meter).buildObserver();
+        callback = meter.batchCallback(this::observe, lost, legacy);
+    }
+
+    public void setSource(Supplier<Reading> now) {
+        source = now;
+    }
+
+    private void observe() {
+        Reading now = source.get();
+        if (now.lostGroups() > 0) {
+            lost.record(now.lostGroups());
+        }
+        now.legacy().stream()
+                .map(evidence -> SwarmVocabulary.of(evidence.kind()))
+                .distinct()
+                .forEach(kind -> legacy.record(1, Attributes.of(MurmurAttributes.LEGACY_KIND, kind.value())));
+    }
+
+    @Override
+    public void close() {
+        callback.close();
+    }
+}

@@ -1,0 +1,138 @@
+package io.murmur.telemetry;
+
+import io.murmur.hierarchical.facts.FactEvent;
+import io.murmur.hierarchical.gather.Coverage;
+import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.BestQuery;
+import io.murmur.hierarchical.gather.query.ForgetQuery;
+import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.gather.query.GroupState;
+import io.murmur.hierarchical.gather.query.HolderQuery;
+import io.murmur.hierarchical.gather.query.InstanceQuery;
+import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.ServiceQuery;
+import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.hierarchical.group.TopEvent;
+import io.murmur.hierarchical.index.IndexEvent;
+import io.murmur.hierarchical.index.Lookup;
+import io.murmur.hierarchical.index.LookupStatus;
+import io.murmur.hierarchical.index.LookupStatus.Freshness;
+import io.murmur.hierarchical.legacy.LegacyEvent;
+import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.MissingGroup;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.values.OwnersGone;
+import io.murmur.protocol.choice.SelectionRequest;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.telemetry.metric.SwarmGauges;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Sample events of gathers, lookups, the top, facts and legacy agents, of every type and outcome. */
+final class SwarmSamples {
+    static final Coverage WHOLE = new Coverage(1_200, 9, 0, 0, false);
+    static final Coverage PARTIAL = new Coverage(1_000, 8, 1, 3, false);
+    static final long NANOS = 40_000_000;
+
+    private SwarmSamples() {}
+
+    static List<GatherQuery<?>> queries() {
+        return List.of(
+                new MemberQuery(MemberFilter.ALL, 0, 10),
+                new BestQuery(MemberFilter.ALL, new SelectionRequest(5, Map.of(), false, "task")),
+                new TallyQuery(MemberFilter.ALL, TallyQuery.By.STATUS),
+                new HolderQuery(EventSamples.CONTENT, 7),
+                new ForgetQuery(EventSamples.PEER),
+                new ServiceQuery("", 10),
+                new InstanceQuery("web", List.of(), true, 0, "", 10),
+                new UnlistedQuery());
+    }
+
+    /** A kind of query that the registry does not list. */
+    private record UnlistedQuery() implements GatherQuery<Integer> {
+        @Override
+        public String kind() {
+            return "groups";
+        }
+
+        @Override
+        public Integer empty() {
+            return 0;
+        }
+
+        @Override
+        public Integer answer(GroupState group) {
+            return 1;
+        }
+
+        @Override
+        public Integer merge(Integer one, Integer other) {
+            return one + other;
+        }
+
+        @Override
+        public void write(RecordWriter to) {}
+
+        @Override
+        public void write(RecordWriter to, Integer answer) {
+            to.u8(answer);
+        }
+
+        @Override
+        public Integer read(RecordReader from) {
+            return from.u8();
+        }
+    }
+
+    static <A> Event gather(GatherQuery<A> query, Gathered.Outcome outcome) {
+        Coverage coverage = outcome == Gathered.Outcome.WHOLE ? WHOLE : PARTIAL;
+        return new GatherEvent.Completed<>(7, query, new Gathered<>(query.empty(), coverage, outcome, NANOS));
+    }
+
+    static Event answer(boolean first, Coverage coverage, Freshness freshness) {
+        Lookup lookup = new Lookup(List.of(), new LookupStatus(40, 38, true, coverage, freshness, 0));
+        return new IndexEvent.Answered("web", lookup, first, first ? NANOS : 0);
+    }
+
+    static List<Event> changes() {
+        return List.of(
+                new TopEvent.GroupLost(new MissingGroup(TreeSamples.GROUP, 1)),
+                new TopEvent.GroupResolved(TreeSamples.GROUP, false),
+                new TopEvent.GroupResolved(TreeSamples.BEFORE, true),
+                new TopEvent.GenerationBegan(1, new SwarmTerm(TreeSamples.GROUP, 2 * SwarmTerm.GENERATION + 5)),
+                new TopEvent.LevelDropped(1, TreeSamples.GROUP),
+                new LegacyEvent(LegacyEvidence.Kind.FLAT, true),
+                new LegacyEvent(LegacyEvidence.Kind.OLD_RELEASE, false),
+                new FactEvent.Dropped(3),
+                new FactEvent.Rewritten(2),
+                new OwnersGone(TreeSamples.GROUP, 4),
+                answer(false, WHOLE, Freshness.CURRENT),
+                new IndexEvent.Expired("db", false),
+                new IndexEvent.Expired("cache", true),
+                new IndexEvent.Refused(EventSamples.PEER));
+    }
+
+    static List<Event> all() {
+        List<Event> events = new ArrayList<>(changes());
+        queries().forEach(query -> events.add(gather(query, Gathered.Outcome.WHOLE)));
+        Stream.of(Gathered.Outcome.values())
+                .forEach(end -> events.add(gather(queries().getFirst(), end)));
+        Stream.of(Freshness.values()).forEach(freshness -> events.add(answer(true, WHOLE, freshness)));
+        events.add(answer(true, PARTIAL, Freshness.CURRENT));
+        return events;
+    }
+
+    static SwarmGauges.Reading reading() {
+        return new SwarmGauges.Reading(
+                2,
+                Stream.of(LegacyEvidence.Kind.values())
+                        .map(kind -> new LegacyEvidence(kind, EventSamples.PEER, 0, 1))
+                        .toList());
+    }
+}
