@@ -13,6 +13,7 @@ import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.testing.MixedSwarm;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Status;
@@ -32,12 +33,31 @@ import org.junit.jupiter.api.Test;
 class FactsScenarioTest {
     private static final String WEB = FactNames.service("web", "web");
 
-    private final Swarm swarm = swarm();
+    /** Short enough that an isolated member outlasts it without founding a group of its own. */
+    private static final long RETENTION = 32 * SECOND;
 
-    private static Swarm swarm() {
+    private Swarm swarm = swarm(GossipSettings.lan().tombstoneNanos());
+
+    private static Swarm swarm(long retentionNanos) {
+        GossipSettings lan = GossipSettings.lan();
+        GossipSettings gossip = new GossipSettings(
+                lan.fanout(),
+                lan.intervalNanos(),
+                lan.newsIntervalNanos(),
+                lan.hotIntervalNanos(),
+                lan.quietRounds(),
+                lan.quietIntervalNanosMax(),
+                lan.uniformShare(),
+                lan.newsMax(),
+                lan.datagramsPerContact(),
+                lan.repairsPerInterval(),
+                lan.driftNanosMax(),
+                retentionNanos,
+                lan.contentBytesMax(),
+                lan.convergenceSamples());
         HierarchySettings tree =
                 HierarchySettings.lan().with(FormationSettings.lan().withGroups(6, 2));
-        return new Swarm(Settings.lan(), 35)
+        return new Swarm(Settings.lan().with(gossip), 35)
                 .extending(local ->
                         new Hierarchy(local, tree, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
     }
@@ -174,15 +194,21 @@ class FactsScenarioTest {
 
     @Test
     void anAgentRewritesFactsThatItLosesUnderAHigherWatermark() {
+        swarm = swarm(RETENTION);
         grow(4);
         long id = Swarm.member(3).id();
         swarm.network().only((from, to) -> (from == 3) == (to == 3));
-        swarm.run(8 * SECOND);
+        assertTrue(swarm.until(() -> Swarm.status(swarm.agent(0), 3) == Status.DEAD, 20 * SECOND));
         swarm.act(0, agent -> agent.dismiss(swarm.nowNanos(), id));
         swarm.delete(0, "anything");
-        swarm.run(Settings.lan().gossip().tombstoneNanos() * 5 / 4);
+        assertTrue(swarm.until(
+                () -> IntStream.range(0, 3)
+                        .allMatch(agent -> swarm.agent(agent).state().watermark() > 0),
+                3 * RETENTION));
         assertNotEquals(
                 swarm.agent(3).state().watermark(), swarm.agent(0).state().watermark());
+
+        assertEquals(swarm.group(0), swarm.group(3));
 
         swarm.network().heal();
 

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.sidecar.admin.OperationException.Reason;
-import io.murmur.sidecar.admin.SwarmKeys.Listing;
 import io.murmur.sidecar.admin.SwarmKeys.Tally;
 import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Files;
@@ -76,13 +78,15 @@ class TreeKeysIT {
     void eachStepWaitsForAllGroupsAndADepartedAgentBlocksNone() throws Exception {
         rotate();
         List<String> listed = new ArrayList<>();
-        long after = 0;
-        do {
-            Listing page = keys.swarm().list(GatherRequest.SWARM, after, 2);
-            page.holders().forEach(holder -> listed.add(holder.member().name()));
-            page.holders().forEach(holder -> assertEquals(keys.ring().keyIds(), holder.numbers()));
-            after = page.next();
-        } while (after != 0);
+        Requests api = Requests.to(swarm.agents().getFirst());
+        for (String after = ""; !after.equals("&after="); ) {
+            JsonNode page = new ObjectMapper()
+                    .readTree(api.get("/v1/keys?limit=2" + after).body());
+            page.path("agents").forEach(agent -> listed.add(agent.path("name").asText()));
+            assertEquals(AGENTS, page.path("total").asInt());
+            assertEquals(AGENTS, page.path("sets").path(0).path("agents").asInt());
+            after = "&after=" + page.path("next").asText();
+        }
         assertEquals(
                 swarm.agents().stream().map(agent -> agent.node().self().name()).toList(),
                 listed.stream().sorted().toList());
