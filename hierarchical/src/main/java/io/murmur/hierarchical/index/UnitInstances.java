@@ -19,12 +19,16 @@ final class UnitInstances {
     /** Children in this many zones are asked even if fewer have enough, so that subscribers find near instances. */
     private static final int ZONES_MAX = 4;
 
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final IndexContext context;
     private final String service;
     private final int hash;
     private final Sample sample = new Sample();
     private Map<Long, Subscription> subscriptions = Map.of();
-    private boolean ready;
+    private @Nullable Listing last;
+    /** Since when some child has been awaited. */
+    private long pendingNanos = NEVER;
 
     /**
      * A child that has the service, or may have it.
@@ -51,7 +55,7 @@ final class UnitInstances {
     }
 
     /**
-     * Returns the instances, or null while too few children have responded.
+     * Returns the instances, or null until the children have responded once.
      *
      * @param own computes the instances below this agent's own child
      */
@@ -65,16 +69,21 @@ final class UnitInstances {
             round.consider(candidate);
         }
         subscriptions = round.followed;
-        if (round.pending && (!ready || round.sources.isEmpty())) {
-            return null;
+        long now = context.nowNanos();
+        pendingNanos = round.pending ? Math.min(pendingNanos, now) : NEVER;
+        // A child that has just got the service responds within a round trip, which is not worth a partial answer.
+        if (round.pending && (last == null || now - pendingNanos < context.reportsNanos(1))) {
+            return last;
         }
-        ready = true;
         sample.merge(round.sources, Zone.NONE);
-        return sample.listing(
+        Coverage coverage = names.coverage();
+        boolean changing = round.pending || round.silent || (round.partial && !coverage.partial());
+        last = sample.listing(
                 round.truncated ? round.found.plus(round.skipped) : null,
-                names.coverage().plus(new Coverage(0, 0, 0, 0, round.silent)),
+                coverage.plus(new Coverage(0, 0, 0, 0, changing)),
                 LookupStatus.Freshness.CURRENT,
                 0);
+        return last;
     }
 
     /** Orders the children: those with healthy instances first, zones in turn, and differently for each service. */
@@ -106,6 +115,8 @@ final class UnitInstances {
         boolean truncated;
         boolean pending;
         boolean silent;
+        /** Whether a list is partial. The names of its child may say otherwise, because they travel separately. */
+        boolean partial;
 
         Round(Supplier<@Nullable Listing> own) {
             this.own = own;
@@ -128,6 +139,7 @@ final class UnitInstances {
                 found = found.plus(new NameTable.Count(status.instances(), status.healthy()));
                 truncated |= status.truncated();
                 silent |= status.coverage().changing();
+                partial |= status.partial();
                 sources.add(new Sample.Source(Sample.Role.CHILD, candidate.group.group(), listing.body()));
             }
         }

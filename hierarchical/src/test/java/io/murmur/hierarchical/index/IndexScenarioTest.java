@@ -191,6 +191,14 @@ class IndexScenarioTest {
                 index.answer(survivor, "other").status().freshness());
 
         index.swarm.network().only((_, _) -> true);
+        for (int step = 0; step < 200; step++) {
+            index.run(IndexedTree.STEP);
+            for (int agent : index.all()) {
+                assertTrue(
+                        index.answer(agent, WEB).status().partial() || index.found(agent, WEB).containsAll(index.all()),
+                        "agent " + agent + " calls a part whole at step " + step);
+            }
+        }
         index.within(
                 30 * SECOND,
                 "a whole answer",
