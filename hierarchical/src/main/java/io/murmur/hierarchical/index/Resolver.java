@@ -213,7 +213,8 @@ final class Resolver {
         sample.merge(sources, unit == null ? Zone.NONE : unit.zone());
         NameTable.Count total = new NameTable.Count(
                 Math.max(below.instances(), outer.instances()), Math.max(below.healthy(), outer.healthy()));
-        boolean changing = below.coverage().changing() || (below.partial() && !outer.partial())
+        boolean changing = below.coverage().changing()
+                || (below.partial() && !outer.partial())
                 || (level == 0 && context.agent().gaps(0).changing());
         Coverage coverage =
                 outer.coverage().groups() == 0 ? below.coverage().plus(Coverage.missing(1)) : outer.coverage();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The names below a group or unit that this agent leads. For a unit, it subscribes to those of each child. */
 final class UnitNames {
-    /** In report intervals: how long a new leader waits for its directory, and a dissolved child for its successors. */
+    /** In report intervals: how long a new leader waits for its directory. */
     private static final int SETTLING = 3;
 
     private final IndexContext context;
@@ -180,6 +180,7 @@ final class UnitNames {
             directory.absent().forEach(lost -> remotes.remove(lost.group()));
         }
         remotes.remove(own);
-        remotes.values().removeIf(remote -> now - remote.listedNanos >= context.reportsNanos(SETTLING));
+        long vanishedNanos = context.agent().settings().formation().vanishedNanos();
+        remotes.values().removeIf(remote -> now - remote.listedNanos >= vanishedNanos);
     }
 }

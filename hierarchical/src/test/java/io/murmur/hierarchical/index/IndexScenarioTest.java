@@ -195,7 +195,8 @@ class IndexScenarioTest {
             index.run(IndexedTree.STEP);
             for (int agent : index.all()) {
                 assertTrue(
-                        index.answer(agent, WEB).status().partial() || index.found(agent, WEB).containsAll(index.all()),
+                        index.answer(agent, WEB).status().partial()
+                                || index.found(agent, WEB).containsAll(index.all()),
                         "agent " + agent + " calls a part whole at step " + step);
             }
         }
