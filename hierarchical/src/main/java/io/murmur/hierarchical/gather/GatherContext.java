@@ -27,6 +27,9 @@ public record GatherContext(
     /** A new group needs this many report intervals until its roster is complete and its sibling is listed. */
     private static final int SETTLING_REPORTS = 2;
 
+    /** The first members leave a leaderless group after a third of the orphan timeout. */
+    private static final int ORPHAN_DIVISOR = 4;
+
     /** Returns what the agent knows of its group. */
     public GroupState group() {
         return new GroupState(local.group(), local.roster(), facts.current(local.state()), local.state());
@@ -40,7 +43,10 @@ public record GatherContext(
                         SETTLING_REPORTS * settings.formation().reportNanos());
         boolean changing;
         if (level == 0) {
-            changing = membership == null || (young && (membership.replaced() != 0 || !isOriginal()));
+            // The members of a group that stays leaderless move to others, and are in no roster on the way.
+            changing = membership == null
+                    || (young && (membership.replaced() != 0 || !isOriginal()))
+                    || membership.leaderlessNanos() > settings.formation().orphanNanos() / ORPHAN_DIVISOR;
         } else if (membership != null && membership.leads()) {
             changing =
                     (young && membership.replaced() != 0) || summaries.of(level).missing() > 0;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.config.CheckSpec;
 import io.murmur.config.Tags;
 import io.murmur.hierarchical.facts.FactIndex;
 import io.murmur.hierarchical.facts.FactNames;
@@ -37,6 +38,7 @@ public final class Catalogue implements Observer {
     private final Map<String, Map<Long, List<Published>>> byService = new TreeMap<>();
     private final AgentIndex<Tags> tags = new AgentIndex<>();
     private final AgentIndex<AgentCondition> conditions = new AgentIndex<>();
+    private final Returns returns = new Returns();
     private Facts facts = Facts.NONE;
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -66,6 +68,12 @@ public final class Catalogue implements Observer {
 
     @Override
     public void event(Event event) {
+        if (event instanceof Event.MemberChanged(Member member, Status before)
+                && member.status().live()
+                && before != null
+                && !before.live()) {
+            returns.add(member.id(), facts().get(member.id()).entries());
+        }
         Entry entry = switch (event) {
             case Event.EntryWritten written -> written.entry();
             case Event.EntryApplied applied -> applied.entry();
@@ -197,11 +205,25 @@ public final class Catalogue implements Observer {
         boolean hierarchical = started.config().hierarchical();
         List<Instance> live = new ArrayList<>();
         for (Published published : allInstances(service)) {
-            if (isAlive(published, view, hierarchical)) {
+            if (isAlive(published, view, hierarchical) && !mayBeStale(published)) {
                 live.add(published.instance);
             }
         }
         return live;
+    }
+
+    private boolean mayBeStale(Published published) {
+        return published.instance.healthy()
+                && !published.instance.spec().check().equals(CheckSpec.NONE)
+                && returns.mayBeStale(published.entry);
+    }
+
+    /** Runs once a second. Notices expired entries, and releases the previous state. */
+    void tick() {
+        var _ = facts();
+        if (returns.tick()) {
+            markChanged();
+        }
     }
 
     private synchronized List<Published> allInstances(String service) {

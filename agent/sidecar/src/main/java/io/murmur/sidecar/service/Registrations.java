@@ -111,7 +111,7 @@ public final class Registrations implements Feature {
             applied = now;
         }
         publisher.reconcile();
-        var _ = catalogue.facts(); // notices expired entries, and releases the previous state
+        catalogue.tick();
     }
 
     private void applyConfig(@Nullable Config before, Config now) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,27 @@ class OwnFactsIT {
         swarm.stop(tree);
 
         assertEquals(List.of(), registered(start(TestSwarm.TREE)));
+    }
+
+    @Test
+    void aPeerNeverFindsTheHealthFromBeforeARestart() throws Exception {
+        Sidecar peer = swarm.start();
+        Sidecar first = start(FLAT);
+        Services.Search healthy = new Services.Search(List.of(), false, false, 1);
+        try (ServerSocket service = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            String spec = "{port: 80, check: {tcp: '127.0.0.1:%d', every: 1m}}".formatted(service.getLocalPort());
+            first.registrations().register(ServiceSpec.read("web", spec)).join();
+            Eventually.until(() -> !peer.services().find("web", healthy).isEmpty());
+        }
+        swarm.stop(first);
+        Eventually.until(() -> peer.node().view().roster().live() == 1);
+        List<Instance> found = new CopyOnWriteArrayList<>();
+        peer.catalogue().addListener(() -> found.addAll(peer.services().find("web", healthy)));
+
+        start(FLAT);
+
+        Eventually.until(() -> peer.catalogue().instances("web").stream().anyMatch(one -> !one.healthy()));
+        assertEquals(List.of(), found);
     }
 
     @Test
