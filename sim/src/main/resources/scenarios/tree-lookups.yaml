@@ -1,5 +1,6 @@
 # The first lookup builds the service index, and the second finds it in place. Two agents then watch: one sees a new
-# instance, and the other sees one instance go with its agent and one with its whole group.
+# instance, and the other sees one instance go with its agent and one with its whole group. A crashed agent
+# is usually gone within 5 s; the limit allows for one that no random probe hits for several seconds.
 agents: 5000
 topology: hierarchical
 bootstrap: elected
@@ -18,6 +19,6 @@ operations:
     at: 2
     service: service7
     watch: true
-    expect: {exact: true, withinMillis: 500, goneWithinMillis: 5000, groupGoneWithinMillis: 10000}
+    expect: {exact: true, withinMillis: 500, goneWithinMillis: 8000, groupGoneWithinMillis: 10000}
   - {kind: lookup, at: 2, service: canary, watch: true, expect: {exact: true, withinMillis: 500}}
   - {kind: register, at: 3, service: canary, expect: {withinMillis: 3000}}

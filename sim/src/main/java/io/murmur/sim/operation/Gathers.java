@@ -120,7 +120,7 @@ final class Gathers {
     /** Returns whom an answer covers, as the end of a sentence. */
     static String describe(Coverage covered) {
         return String.format(Locale.ROOT, "; covers %,d agents in %,d group", covered.agents(), covered.groups())
- + (covered.groups() == 1 ? "" : "s")
+                + (covered.groups() == 1 ? "" : "s")
                 + (covered.missingGroups() > 0 ? ", missing groups: " + covered.missingGroups() : "")
                 + (covered.missingAgents() > 0 ? ", missing agents: " + covered.missingAgents() : "")
                 + (covered.changing() ? ", tree changing" : "");

@@ -18,11 +18,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A tree that starts elected has nothing to elect, fetch or repair. Only a unit of two still fills its third seat. */
+@Tag("slow")
 class ElectedStartScenarioTest {
     private static final long SEED = 3;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A swarm that starts elected, with its facts in place, behaves as one that got there by itself. */
+@Tag("slow")
 class BothStartsScenarioTest {
     /** The rounds in which a formed tree elects, publishes, backs off, and declares itself whole. */
     private static final int SETTLED = 200;
