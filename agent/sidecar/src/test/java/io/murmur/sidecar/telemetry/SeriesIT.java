@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.Config.Topology;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
+import io.murmur.schema.MurmurAttributes.GatherOutcome;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.telemetry.OtlpReceiver.Mode;
@@ -18,6 +19,7 @@ import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.metric.SwarmGauges;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
@@ -40,7 +42,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SeriesIT {
     private static final int SERIES_MAX = 600;
     /** The limit for the default metric set. */
-    private static final int BASIC = 60;
+    private static final int BASIC = 70;
+    /** The series that appear with dead members, lost groups, legacy agents, gathers and the two rare troubles. */
+    private static final int OCCASIONAL =
+            AgentSnapshot.DEAD_MAX + SwarmGauges.SERIES + GatherOutcome.values().length + 2;
     /** The cardinality limit of an instrument, which invalid requests can reach. */
     private static final int REQUESTS = 128;
 
@@ -113,7 +118,7 @@ class SeriesIT {
             receiver.await("what the SDK counts", () -> receiver.hasMetric("otel.sdk.processor.span.processed"));
 
             Set<String> after = ObservedSwarm.series(shown);
-            int worstCase = after.size() + AgentSnapshot.DEAD_MAX;
+            int worstCase = after.size() + OCCASIONAL;
             assertTrue(worstCase <= BASIC, worstCase + " series in the worst case: " + String.join("\n", after));
             Set<String> late = new TreeSet<>(after);
             late.removeAll(before);

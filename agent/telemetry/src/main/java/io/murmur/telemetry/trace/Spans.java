@@ -13,6 +13,7 @@ import io.murmur.hierarchical.spread.SpreadEvent;
 import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -105,11 +106,15 @@ public final class Spans {
         };
     }
 
-    /** Records a write or its application in the propagated trace. An ignored entry gets no span. */
+    /**
+     * Records a write or its application in the propagated trace. An ignored entry gets no span. Nor does an expiry
+     * record, which precedes its entry with the same context and would take that entry's place in the trace.
+     */
     private Context follow(long agent, long nowNanos, Event event, CreationContext creation, TraceAdmission admission) {
         SpanContext within = switch (event) {
-            case Event.EntryWritten _ -> admission.endWrite();
-            case Event.EntryApplied _ when admission.follows(creation, nowNanos) -> remote(creation);
+            case Event.EntryWritten e when !ExpiryRecord.is(e.entry()) -> admission.endWrite();
+            case Event.EntryApplied e
+            when !ExpiryRecord.is(e.entry()) && admission.follows(creation, nowNanos) -> remote(creation);
             default -> null;
         };
         return within == null
