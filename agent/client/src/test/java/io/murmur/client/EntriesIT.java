@@ -24,12 +24,10 @@ class EntriesIT {
     private final LocalSwarm swarm = start();
     private final SwarmEntries entries = swarm.client(0).entries();
 
-    private static LocalSwarm start() {
-        try {
-            return LocalSwarm.flat(2);
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
+    EntriesIT() throws Exception {}
+
+    LocalSwarm start() throws Exception {
+        return LocalSwarm.flat(2);
     }
 
     @AfterAll
@@ -160,7 +158,7 @@ class EntriesIT {
                 1, entries.list("").filter(entry -> entry.key().equals("mood")).count());
         assertEquals("its own", own.list("mo").findFirst().orElseThrow().text());
 
-        SwarmEntries elsewhere = swarm.client(1).entries().writtenBy("agent-0");
+        SwarmEntries elsewhere = swarm.farthest().entries().writtenBy("agent-0");
         while (elsewhere.get("mood").isEmpty()) {
             Thread.onSpinWait();
         }
@@ -183,11 +181,11 @@ class EntriesIT {
 
     @Test
     void aWriteWaitsForCopiesAndReportsAShortfall() {
-        entries.withCopies(2, Duration.ofSeconds(20)).put("kept", "one");
+        entries.withCopies(swarm.size(), Duration.ofSeconds(20)).put("kept", "one");
         TooFewCopiesException few = assertThrows(
                 TooFewCopiesException.class,
-                () -> entries.withCopies(3, Duration.ofMillis(200)).put("kept", "two"));
-        assertTrue(few.copies() == 1 || few.copies() == 2, few.getMessage());
+                () -> entries.withCopies(swarm.size() + 1, Duration.ofMillis(200)).put("kept", "two"));
+        assertTrue(few.copies() >= 1 && few.copies() <= swarm.size(), few.getMessage());
         assertEquals("two", entries.get("kept").orElseThrow().text());
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.config.ConfigReader;
@@ -104,6 +105,16 @@ final class LocalSwarm implements AutoCloseable {
 
     MurmurClient client(int agent) {
         return MurmurClient.at("127.0.0.1:" + port(agent));
+    }
+
+    int size() {
+        return agents.size();
+    }
+
+    /** Returns the client of an agent outside the first one's group or, if there is none, of the last agent. */
+    MurmurClient farthest() {
+        List<String> near = client(0).members().stream().filter(SwarmMember::isLive).map(SwarmMember::name).toList();
+        return client(IntStream.range(0, size()).filter(i -> !near.contains("agent-" + i)).findFirst().orElse(size() - 1));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.event;
 
+import java.util.Arrays;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,13 +15,11 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.telemetry.vocabulary.Build;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,11 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Events and queries between agents, through their APIs. */
 @Timeout(60)
-class EventsIT {
-    private final TestSwarm swarm = new TestSwarm();
-
-    @BeforeEach
-    void start() throws Exception {
+class EventsIT extends InBothTopologies {
+    @Override
+    protected void startAgents() throws Exception {
         join("eu/1a");
         join("us/2b");
     }
@@ -43,8 +41,9 @@ class EventsIT {
     }
 
     @AfterEach
-    void stop() {
-        swarm.close();
+    void removeLateJoiners() {
+        swarm.agents().stream().skip(2).forEach(swarm::leave);
+        swarm.awaitMembers();
     }
 
     private static HttpResponse<String> send(Requests api, String path, String payload) throws Exception {
@@ -88,7 +87,7 @@ class EventsIT {
 
     @Test
     void eventsAreRateLimited() throws Exception {
-        Requests api = Requests.to(swarm.agents().getFirst());
+        Requests api = join("eu/1a"); // the others keep their allowance
         int sent = 0;
         HttpResponse<String> response = send(api, "flood", "0");
         while (response.statusCode() == 200) {
@@ -106,11 +105,12 @@ class EventsIT {
                 ada.send(ada.request("/v1/queries/version?within=20s").POST(BodyPublishers.noBody()));
         assertEquals(200, all.statusCode(), all.body());
         QueryDocument query = Json.read(all.body(), QueryDocument.class);
-        assertEquals(2, query.asked());
+        assertEquals(List.of(swarm.size(), swarm.size()), Arrays.asList(query.asked(), query.answered()));
         assertEquals(
                 List.of("agent-0 " + Build.VERSION, "agent-1 " + Build.VERSION),
                 query.answers().stream()
                         .map(reply -> reply.agent() + " " + reply.answer())
+                        .filter(reply -> !reply.startsWith("bystander"))
                         .toList());
         for (String name : List.of("uptime", "load")) {
             HttpResponse<String> one = ada.send(

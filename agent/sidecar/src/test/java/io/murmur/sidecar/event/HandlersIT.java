@@ -1,5 +1,8 @@
 package io.murmur.sidecar.event;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import io.murmur.sidecar.testing.Topology;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +19,6 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
-import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,9 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Handlers on real agents. */
 @NullMarked
 @Timeout(60)
-class HandlersIT {
-    private final TestSwarm swarm = new TestSwarm();
-
+class HandlersIT extends InBothTopologies {
     @TempDir
     private Path directory = Path.of("");
 
@@ -52,7 +52,7 @@ class HandlersIT {
 
     @AfterEach
     void stop() {
-        swarm.close();
+        swarm.reset();
     }
 
     private Sidecar start(String name, String handlers) {
@@ -84,8 +84,9 @@ class HandlersIT {
     void aHandlerDoesNotStartAfterItsQueryHasEnded() throws Exception {
         Path log = directory.resolve("log");
         Path handler = script("drain", "tee -a " + log + " | grep -q slow && sleep 3", "true");
-        Node node =
-                start("ada", "{on: query, name: drain, run: " + handler + "}").node();
+        start("ben", "{on: query, name: drain, run: " + handler + "}");
+        Node node = start("ada", "").node();
+        swarm.awaitMembers();
         sendQuery(node, "slow", 60_000);
         sendQuery(node, "ended", 1);
         sendQuery(node, "open", 60_000);
@@ -122,6 +123,7 @@ class HandlersIT {
 
     @Test
     void membersAndTroublesTriggerHandlersInOrder() throws Exception {
+        assumeTrue(topology == Topology.FLAT, "member handlers see one group");
         Path output = directory.resolve("output");
         Path script = script(
                 "handler",
@@ -147,6 +149,7 @@ class HandlersIT {
 
     @Test
     void aFounderRunsItsLeaderHandlerAndFailuresAreCounted() throws Exception {
+        assumeTrue(topology == Topology.FLAT, "it founds a swarm of its own");
         int port = Ports.free(1).getFirst();
         String yaml = """
                 swarm: {topology: hierarchical}

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.http;
 
+import org.junit.jupiter.api.AfterEach;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,7 +17,6 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
-import io.murmur.sidecar.testing.TestSwarm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,23 +28,21 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class ApiIT {
-    private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api =
-            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+class ApiIT extends InBothTopologies {
+    @SuppressWarnings("NullAway.Init")
+    private Requests api;
 
-    @BeforeAll
-    static void ready() {
+    @Override
+    protected void startAgents() {
+        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
         assertTrue(api.address().getAddress().isLoopbackAddress());
     }
 
-    @AfterAll
-    static void stop() {
-        SWARM.close();
+    @AfterEach
+    void everyAgentGetsTheWrites() {
+        swarm.awaitConvergence();
     }
 
     @Test
@@ -161,7 +160,7 @@ class ApiIT {
         assertEquals("of the agent", entry("/v1/entries/scoped?scope=agent").value());
     }
 
-    private static EntryDocument entry(String path) throws IOException, InterruptedException {
+    private EntryDocument entry(String path) throws IOException, InterruptedException {
         return Json.read(api.get(path).body(), EntryDocument.class);
     }
 
@@ -252,7 +251,7 @@ class ApiIT {
         }
     }
 
-    private static String statusLine(String request) throws IOException {
+    private String statusLine(String request) throws IOException {
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), api.address().getPort())) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
@@ -303,8 +302,8 @@ class ApiIT {
     @Test
     void membersHealthAndVersionDescribeThisAgent() throws IOException, InterruptedException {
         MembersDocument members = Json.read(api.get("/v1/members").body(), MembersDocument.class);
-        assertEquals(1, members.live());
-        assertTrue(members.members().getFirst().self());
+        assertEquals(swarm.size(), members.live());
+ assertTrue(members.members().stream().anyMatch(member -> member.self() && member.name().equals("it")));
         assertEquals(200, api.get("/v1/health/live").statusCode());
         assertEquals(200, api.get("/v1/health/ready").statusCode());
         assertNotEquals(-1, api.get("/v1/version").body().indexOf("\"version\":\"test\""));

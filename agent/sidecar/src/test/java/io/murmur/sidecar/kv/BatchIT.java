@@ -1,5 +1,7 @@
 package io.murmur.sidecar.kv;
 
+import org.junit.jupiter.api.AfterEach;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,32 +13,34 @@ import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** Batch writes and bulk deletes. */
-class BatchIT {
-    private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api =
-            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+class BatchIT extends InBothTopologies {
+    @SuppressWarnings("NullAway.Init")
+    private Requests api;
 
-    @AfterAll
-    static void stop() {
-        SWARM.close();
+    @Override
+    protected void startAgents() {
+        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
     }
 
-    private static HttpResponse<String> post(String... changes) throws IOException, InterruptedException {
+    @AfterEach
+    void everyAgentGetsTheWrites() {
+        swarm.awaitConvergence();
+    }
+
+    private HttpResponse<String> post(String... changes) throws IOException, InterruptedException {
         String body = "{\"changes\":[" + String.join(",", changes).replace('\'', '"') + "]}";
         return api.send(api.request("/v1/entries").POST(BodyPublishers.ofString(body)));
     }
 
-    private static List<String> list(String parameters) throws IOException, InterruptedException {
+    private List<String> list(String parameters) throws IOException, InterruptedException {
         String page = api.get("/v1/entries?" + parameters).body();
         return Json.read(page, EntriesDocument.class).entries().stream()
                 .map(entry -> entry.label() + "=" + entry.value())

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.kv;
 
+import org.junit.jupiter.api.AfterEach;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,25 +14,27 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Expiring entries, as an application sees them. */
 @Timeout(60)
-class LifetimeIT {
-    private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api =
-            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+class LifetimeIT extends InBothTopologies {
+    @SuppressWarnings("NullAway.Init")
+    private Requests api;
 
-    @AfterAll
-    static void stop() {
-        SWARM.close();
+    @Override
+    protected void startAgents() {
+        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+    }
+
+    @AfterEach
+    void everyAgentGetsTheWrites() {
+        swarm.awaitConvergence();
     }
 
     /** The watch reports the expiry, so the test does not sleep. */
@@ -59,25 +63,22 @@ class LifetimeIT {
 
     @Test
     void anEntryWithOwnerLifetimeExpiresWhenItsOwnerDies() throws Exception {
-        try (TestSwarm swarm = new TestSwarm()) {
-            Requests reader = Requests.to(swarm.start());
             Sidecar owner = swarm.start();
             swarm.awaitMembers();
             Requests writer = Requests.to(owner);
-            String written = writer.put("/v1/entries/web?lifetime=owner&copies=2&within=30s", "10.0.0.1")
+            String written = writer.put("/v1/entries/web?lifetime=owner&within=30s&copies=" + swarm.size(), "10.0.0.1")
                     .body();
             assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
             assertEquals(
                     200,
-                    writer.put("/v1/entries/plain?copies=2&within=30s", "stays").statusCode());
-            assertEquals(200, reader.get("/v1/entries/web").statusCode());
+                    writer.put("/v1/entries/plain?within=30s&copies=" + swarm.size(), "stays").statusCode());
+            assertEquals(200, api.get("/v1/entries/web").statusCode());
 
             swarm.stop(owner);
 
-            Eventually.until(() -> reader.get("/v1/entries/web").statusCode() != 200);
-            assertProblem(404, reader.get("/v1/entries/web"));
-            assertEquals(200, reader.get("/v1/entries/plain").statusCode());
-        }
+            Eventually.until(() -> api.get("/v1/entries/web").statusCode() != 200);
+            assertProblem(404, api.get("/v1/entries/web"));
+            assertEquals(200, api.get("/v1/entries/plain").statusCode());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.kv;
 
+import io.murmur.sidecar.testing.Topology;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,7 +19,6 @@ import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -27,8 +28,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,25 +35,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys that only some agents may write. Two members have the same name. */
 @Timeout(60)
-class OwnedKeysIT {
-    private static final String EVERYWHERE = "&copies=4&within=30s";
-    private static final TestSwarm SWARM = new TestSwarm();
-
-    @BeforeAll
-    static void start() {
+class OwnedKeysIT extends InBothTopologies {
+    @Override
+    protected void startAgents() {
         for (String name : List.of("ada", "ben", "twin", "twin")) {
-            SWARM.start("agent: {name: " + name + "}");
+            swarm.start("agent: {name: " + name + "}");
         }
-        SWARM.awaitMembers();
+        swarm.awaitMembers();
     }
 
-    @AfterAll
-    static void stop() {
-        SWARM.close();
-    }
+    private String everywhere() {
+ return "&within=30s&copies=" + swarm.size();
+ }
 
-    private static Requests api(int index) {
-        return Requests.to(SWARM.agents().get(index));
+    private Requests api(int index) {
+        return Requests.to(swarm.agents().get(index));
     }
 
     private static EntryDocument entry(HttpResponse<String> response) {
@@ -62,14 +57,14 @@ class OwnedKeysIT {
         return Json.read(response.body(), EntryDocument.class);
     }
 
-    private static String identity(int index) throws IOException, InterruptedException {
+    private String identity(int index) throws IOException, InterruptedException {
         return String.valueOf(Json.read(api(index).get("/v1/version").body(), VersionDocument.class)
                 .identity());
     }
 
     @Test
     void anOwnedKeyIsReadableByAllAndWritableOnlyByItsOwner() throws Exception {
-        EntryDocument written = entry(api(0).put("/v1/entries/mood/now?writers=self" + EVERYWHERE, "fine"));
+        EntryDocument written = entry(api(0).put("/v1/entries/mood/now?writers=self" + everywhere(), "fine"));
         assertEquals("mood/now", written.name());
         assertEquals(List.of(identity(0)), written.writers());
         for (String owner : List.of("ada", written.owner(), identity(0))) {
@@ -94,8 +89,8 @@ class OwnedKeysIT {
     @Test
     void aKeyWithSeveralWritersIsWritableOnlyByThem() throws Exception {
         String third = identity(2).substring(0, 16);
-        entry(api(0).put("/v1/entries/plan?writers=ada,ben," + third + EVERYWHERE, "first"));
-        entry(api(2).put("/v1/entries/plan?writers=self,ben,ada" + EVERYWHERE, "second"));
+        entry(api(0).put("/v1/entries/plan?writers=ada,ben," + third + everywhere(), "first"));
+        entry(api(2).put("/v1/entries/plan?writers=self,ben,ada" + everywhere(), "second"));
         String path = "/v1/entries/plan?writers=" + third + ",ben,ada";
         EntryDocument read = entry(api(3).get(path));
         assertEquals("second", read.value());
@@ -127,14 +122,15 @@ class OwnedKeysIT {
 
     @Test
     void aWatchHidesInternalEntriesUnlessItSelectsThem() throws Exception {
-        try (Events plain = api(0).events("/v1/watch", null);
-                Events byWriter = api(0).events("/v1/watch?writers=self", null);
-                Events internal = api(0).events("/v1/watch?internal=show", null)) {
+        String scope = topology == Topology.TREE ? "scope=group" : "scope=swarm"; // where tags are
+        try (Events plain = api(0).events("/v1/watch?" + scope, null);
+                Events byWriter = api(0).events("/v1/watch?writers=self&" + scope, null);
+                Events internal = api(0).events("/v1/watch?internal=show&" + scope, null)) {
             for (Events events : List.of(plain, byWriter, internal)) {
                 assertEquals("ready", events.next().name());
             }
             assertEquals(200, api(0).put("/v1/tags/role", "worker").statusCode());
-            entry(api(0).put("/v1/entries/last?writers=self", "1"));
+            entry(api(0).put("/v1/entries/last?writers=self&" + scope, "1"));
             assertEquals(List.of(), internalLabels(plain));
             assertTrue(internalLabels(byWriter).contains("murmur/tags"));
             assertTrue(internalLabels(internal).contains("murmur/tags"));

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.kv;
 
+import org.junit.jupiter.api.AfterEach;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +10,6 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -18,18 +19,21 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** Conditional reads and writes: {@code If-Match} and {@code If-None-Match}. */
-class PreconditionsIT {
-    private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api =
-            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+class PreconditionsIT extends InBothTopologies {
+    @SuppressWarnings("NullAway.Init")
+    private Requests api;
 
-    @AfterAll
-    static void stop() {
-        SWARM.close();
+    @Override
+    protected void startAgents() {
+        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+    }
+
+    @AfterEach
+    void everyAgentGetsTheWrites() {
+        swarm.awaitConvergence();
     }
 
     @Test
@@ -114,13 +118,13 @@ class PreconditionsIT {
         assertProblem(404, api.get("/v1/entries/nonsense"));
     }
 
-    private static HttpResponse<String> put(String path, String body, String header, String value)
+    private HttpResponse<String> put(String path, String body, String header, String value)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = api.request(path).header(header, value);
         return api.send(request.PUT(BodyPublishers.ofString(body)));
     }
 
-    private static HttpResponse<String> delete(String path, String header, String value)
+    private HttpResponse<String> delete(String path, String header, String value)
             throws IOException, InterruptedException {
         return api.send(api.request(path).header(header, value).DELETE());
     }
@@ -129,7 +133,7 @@ class PreconditionsIT {
         return response.headers().firstValue("ETag").orElseThrow();
     }
 
-    private static String value(String path) throws IOException, InterruptedException {
+    private String value(String path) throws IOException, InterruptedException {
         return String.valueOf(
                 Json.read(api.get(path).body(), EntryDocument.class).value());
     }

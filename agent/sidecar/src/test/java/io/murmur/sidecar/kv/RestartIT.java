@@ -1,12 +1,15 @@
 package io.murmur.sidecar.kv;
 
+import io.murmur.sidecar.testing.Eventually;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -15,15 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Agents of a hierarchical swarm that have a data directory rejoin their group after a restart. */
 @Timeout(120)
 class RestartIT {
-    private static final int AGENTS = 3;
-
     private final TestSwarm fixture = new TestSwarm();
     private final List<Sidecar> swarm = new ArrayList<>();
 
@@ -35,35 +35,41 @@ class RestartIT {
         fixture.close();
     }
 
-    @Test
-    void agentsKeepTheirGroupAcrossSingleAndFullRestarts() throws Exception {
-        for (int i = 0; i < AGENTS; i++) {
+    /** Three agents are one group, and nine are at least three. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 9})
+    void agentsKeepTheirGroupAcrossSingleAndFullRestarts(int agents) throws Exception {
+        for (int i = 0; i < agents; i++) {
             swarm.add(start(i, "127.0.0.1:0"));
         }
-        awaitGroup();
-        String group = group(swarm.getFirst());
-        Requests.to(swarm.getFirst()).put("/v1/entries/greeting?scope=group", "hello");
+        fixture.awaitTree();
+        List<String> groups = new ArrayList<>();
         for (Sidecar sidecar : swarm) {
-            await(sidecar, "/v1/entries?scope=group&prefix=greeting", "\"hello\"");
+            groups.add(group(sidecar));
+            Requests.to(sidecar).put("/v1/entries/greeting?scope=group", groups.getLast());
+        }
+        for (Sidecar sidecar : swarm) {
+            Eventually.until(() -> entries(sidecar).contains(group(sidecar)));
         }
 
         restart(List.of(1));
-        assertEquals(group, group(swarm.get(1)));
-        assertTrue(entries(swarm.get(1)).contains("\"hello\""));
-        awaitGroup();
+        assertGroups(groups);
+        fixture.awaitTree();
         long term = awaitLeaderTerm();
-        assertEquals(group, group(swarm.get(1)));
+        assertGroups(groups);
 
-        restart(List.of(0, 1, 2));
-        for (Sidecar sidecar : swarm) {
-            assertEquals(group, group(sidecar));
-            assertTrue(entries(sidecar).contains("\"hello\""));
-        }
-        awaitGroup();
+        restart(IntStream.range(0, agents).boxed().toList());
+        assertGroups(groups);
+        fixture.awaitTree();
         assertTrue(awaitLeaderTerm() >= term, "terms never decrease");
-        for (Sidecar sidecar : swarm) {
-            assertEquals(group, group(sidecar));
-            assertTrue(entries(sidecar).contains("\"hello\""));
+        assertGroups(groups);
+    }
+
+    /** Asserts that each agent is in its group, and has that group's entry. */
+    private void assertGroups(List<String> groups) throws Exception {
+        for (int i = 0; i < swarm.size(); i++) {
+            assertEquals(groups.get(i), group(swarm.get(i)));
+            assertTrue(entries(swarm.get(i)).contains(groups.get(i)));
         }
     }
 
@@ -82,23 +88,14 @@ class RestartIT {
 
     private Sidecar start(int index, String address) {
         String seed = index == 0 ? "" : "'" + TestSwarm.address(swarm.getFirst()) + "'";
-        return fixture.start("""
-                swarm: {topology: hierarchical}
+        return fixture.start(fixture.config(TestSwarm.TREE, """
                 agent: {name: agent-%d, bind: '%s', join: [%s]}
                 store: {dataDir: '%s', interval: 100ms}
                 api: {watchHistory: 16, watchersMax: 8}
-                """.formatted(index, address, seed, directory.resolve("agent-" + index)));
+                """.formatted(index, address, seed, directory.resolve("agent-" + index))));
     }
 
-    /** Waits until every agent knows all group members and the leader. */
-    private void awaitGroup() throws Exception {
-        for (Sidecar sidecar : swarm) {
-            await(sidecar, "/v1/members", "\"live\":" + AGENTS);
-            await(sidecar, "/v1/leader", "\"leader\":{");
-        }
-    }
-
-    /** Waits until exactly one agent acts as leader, and returns its term. */
+    /** Waits until exactly one agent acts as leader of the first agent's group, and returns its term. */
     private long awaitLeaderTerm() throws Exception {
         List<LeaderDocument> acting;
         do {
@@ -106,7 +103,7 @@ class RestartIT {
             for (Sidecar sidecar : swarm) {
                 LeaderDocument seen =
                         Json.read(Requests.to(sidecar).get("/v1/leader").body(), LeaderDocument.class);
-                if (seen.acts()) {
+                if (seen.acts() && group(swarm.getFirst()).equals(seen.group())) {
                     acting.add(seen);
                 }
             }
@@ -116,19 +113,10 @@ class RestartIT {
 
     private static String group(Sidecar agent) throws IOException, InterruptedException {
         TreeDocument tree = Json.read(Requests.to(agent).get("/v1/tree").body(), TreeDocument.class);
-        List<GroupDocument> groups = tree.groups();
-        assertEquals(1, groups.size());
-        return groups.getFirst().group();
+        return tree.groups().getFirst().group();
     }
 
     private static String entries(Sidecar agent) throws IOException, InterruptedException {
         return Requests.to(agent).get("/v1/entries?scope=group&prefix=greeting").body();
-    }
-
-    private static void await(Sidecar agent, String path, String expected) throws IOException, InterruptedException {
-        String body;
-        do {
-            body = Requests.to(agent).get(path).body();
-        } while (!body.contains(expected));
     }
 }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.ledger;
 
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import io.murmur.sidecar.testing.InBothTopologies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,8 +31,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three agents found a ledger by gossip, and the test uses it through the command line. */
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class LedgerSwarmIT {
+class LedgerSwarmIT extends InBothTopologies {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");
     private static final List<Integer> METRICS = Ports.free(3);
@@ -49,15 +49,17 @@ class LedgerSwarmIT {
     @TempDir
     private static Path folder = Path.of("");
 
-    private static OtlpReceiver receiver;
-    private static LocalLedger swarm;
+    @SuppressWarnings("NullAway.Init")
+    private OtlpReceiver receiver;
+    @SuppressWarnings("NullAway.Init")
+    private LocalLedger ledger;
 
-    @BeforeAll
-    static void start() throws Exception {
+    @Override
+    protected void startAgents() throws Exception {
         receiver = new OtlpReceiver();
-        swarm = new LocalLedger(folder, NAMES.toArray(String[]::new));
+        ledger = new LocalLedger(swarm, folder.resolve(topology.name()), NAMES.toArray(String[]::new));
         for (String name : NAMES) {
-            swarm.start(
+            ledger.start(
                     name,
                     Map.of(
                             "telemetry.endpoint",
@@ -67,40 +69,40 @@ class LedgerSwarmIT {
                             "telemetry.prometheus",
                             "127.0.0.1:" + METRICS.get(NAMES.indexOf(name))));
         }
-        swarm.awaitLeaders();
-        ObservedSwarm.send(ObservedSwarm.request(swarm.agent("ben"), "/v1/ledger/traced")
+        ledger.awaitLeaders();
+        ObservedSwarm.send(ObservedSwarm.request(ledger.agent("ben"), "/v1/ledger/traced")
                 .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
                 .PUT(BodyPublishers.ofString("value")));
     }
 
-    @AfterAll
-    static void stop() {
-        swarm.close();
+    @AfterParameterizedClassInvocation
+    void stop() {
+        ledger.close();
         receiver.close();
     }
 
     @Test
     void anAcknowledgedWriteIsVisibleAtEveryAgent() {
-        String cursor = Json.read(swarm.at("ada", "ledger list --json").assertSuccess(), LedgerKeysDocument.class)
+        String cursor = Json.read(ledger.at("ada", "ledger list --json").assertSuccess(), LedgerKeysDocument.class)
                 .cursor();
-        swarm.at("ada", "ledger put colour red --if-version=0").assertSuccess();
-        assertEquals("red", swarm.at("ben", "ledger get colour").assertSuccess());
-        swarm.at("cleo", "ledger cas colour red blue").assertSuccess();
-        assertEquals(1, swarm.at("ada", "ledger cas colour red green").code());
+        ledger.at("ada", "ledger put colour red --if-version=0").assertSuccess();
+        assertEquals("red", ledger.at("ben", "ledger get colour").assertSuccess());
+        ledger.at("cleo", "ledger cas colour red blue").assertSuccess();
+        assertEquals(1, ledger.at("ada", "ledger cas colour red green").code());
         assertEquals(
-                "colour = blue", swarm.at("ben", "ledger list --prefix=col").assertSuccess());
-        swarm.at("ben", "ledger delete colour").assertSuccess();
-        assertEquals(1, swarm.at("cleo", "ledger get colour").code());
-        assertEquals("-5", swarm.at("cleo", "ledger add stock -5").assertSuccess());
+                "colour = blue", ledger.at("ben", "ledger list --prefix=col").assertSuccess());
+        ledger.at("ben", "ledger delete colour").assertSuccess();
+        assertEquals(1, ledger.at("cleo", "ledger get colour").code());
+        assertEquals("-5", ledger.at("cleo", "ledger add stock -5").assertSuccess());
         assertEquals(
                 "put colour = red\nput colour = blue\ndelete colour",
-                swarm.at("cleo", "ledger watch --prefix=col --count=3 --since=" + cursor)
+                ledger.at("cleo", "ledger watch --prefix=col --count=3 --since=" + cursor)
                         .assertSuccess());
     }
 
     @Test
     void lockedCommandsRunSeriallyWithIncreasingTokens() throws Exception {
-        Path tokens = Files.createFile(folder.resolve("tokens"));
+        Path tokens = Files.createFile(folder.resolve(topology + ".tokens"));
         // The path is passed as @FILE, which picocli must not expand.
         String script = "f=${0#@}; mkdir $f.in && echo $MURMUR_LOCK_TOKEN >>$f && sleep 0.1 && rmdir $f.in && exit 7";
         NAMES.stream()
@@ -111,28 +113,28 @@ class LedgerSwarmIT {
         List<Long> seen = Files.readAllLines(tokens).stream().map(Long::valueOf).toList();
         assertEquals(NAMES.size(), seen.size());
         assertEquals(List.copyOf(new TreeSet<>(seen)), seen);
-        assertEquals(1, swarm.at("ada", "ledger holders job").code());
+        assertEquals(1, ledger.at("ada", "ledger holders job").code());
     }
 
-    private static CompletableFuture<CommandResult> lock(String agent, String words, String script, String argument) {
+    private CompletableFuture<CommandResult> lock(String agent, String words, String script, String argument) {
         return CompletableFuture.supplyAsync(
-                () -> swarm.at(agent, "lock --wait=1m " + words, "--", "sh", "-c", script, argument),
+                () -> ledger.at(agent, "lock --wait=1m " + words, "--", "sh", "-c", script, argument),
                 Thread.ofPlatform()::start);
     }
 
     @Test
     void aProofVerifiesOfflineUnlessItIsAltered() throws Exception {
-        swarm.at("ada", "ledger put price ten").assertSuccess();
-        String proof = swarm.at("ben", "ledger proof price").assertSuccess();
+        ledger.at("ada", "ledger put price ten").assertSuccess();
+        String proof = ledger.at("ben", "ledger proof price").assertSuccess();
         String signers = NAMES.stream()
-                .map(name -> swarm.agent(name).node().writer().hex())
+                .map(name -> ledger.agent(name).node().writer().hex())
                 .collect(Collectors.joining(",", "--signer=", ""));
         String root =
                 "--root=" + Json.read(proof, LedgerProofDocument.class).anchor().root();
 
         assertTrue(verify(proof, signers).assertSuccess().startsWith("price = ten"));
         assertTrue(verify(proof, root).assertSuccess().startsWith("price = ten"));
-        assertTrue(verify(swarm.at("cleo", "ledger proof none").assertSuccess(), signers)
+        assertTrue(verify(ledger.at("cleo", "ledger proof none").assertSuccess(), signers)
                 .assertSuccess()
                 .startsWith("none is missing"));
         assertEquals(1, verify(proof.replace("\"ten\"", "\"one\""), root).code());
@@ -146,17 +148,17 @@ class LedgerSwarmIT {
 
     @Test
     void aWriteIsProvedAfterItsKeyHasChanged() throws Exception {
-        long version = Json.read(swarm.at("ada", "ledger put bid low --json").assertSuccess(), LedgerKeyDocument.class)
+        long version = Json.read(ledger.at("ada", "ledger put bid low --json").assertSuccess(), LedgerKeyDocument.class)
                 .version();
-        swarm.at("ada", "ledger put bid high").assertSuccess();
+        ledger.at("ada", "ledger put bid high").assertSuccess();
         String proof =
-                swarm.at("ben", "ledger proof bid --at-version=" + version).assertSuccess();
-        String signer = "--signer=" + swarm.agent("ben").node().writer().hex();
+                ledger.at("ben", "ledger proof bid --at-version=" + version).assertSuccess();
+        String signer = "--signer=" + ledger.agent("ben").node().writer().hex();
         assertTrue(verify(proof, signer).assertSuccess().startsWith("bid = low"));
         assertEquals(
                 1,
                 verify(proof.replace("\"write\":" + version + ",", ""), signer).code());
-        assertEquals(1, swarm.at("ben", "ledger proof bid --at-version=999999").code());
+        assertEquals(1, ledger.at("ben", "ledger proof bid --at-version=999999").code());
     }
 
     private static CommandResult verify(String proof, String trusted) throws IOException {
@@ -199,7 +201,7 @@ class LedgerSwarmIT {
                         .toList());
     }
 
-    private static Stream<ReceivedSpan> spans(String name) {
+    private Stream<ReceivedSpan> spans(String name) {
         return receiver.spans().stream()
                 .filter(exported -> exported.trace().equals(TRACE)
                         && exported.span().getName().equals(name));
@@ -208,20 +210,20 @@ class LedgerSwarmIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void aDeadAgentLosesItsLocksAndAMinorityServesNoReads() throws Exception {
-        Path pid = folder.resolve("pid");
+        Path pid = folder.resolve(topology + ".pid");
         CompletableFuture<CommandResult> holder =
                 lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
         receiver.await("the command runs", () -> pid.toFile().length() > 0);
-        assertEquals(1, swarm.at("ada", "lock --wait=0s chief", "--", "true").code());
+        assertEquals(1, ledger.at("ada", "lock --wait=0s chief", "--", "true").code());
 
-        swarm.stop("cleo");
+        ledger.stop("cleo");
         assertEquals(3, holder.join().code());
         assertTrue(
                 ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
-        swarm.at("ada", "lock --ttl=5m --wait=1m chief", "--", "true").assertSuccess();
+        ledger.at("ada", "lock --ttl=5m --wait=1m chief", "--", "true").assertSuccess();
 
-        swarm.stop("ben");
-        Sidecar alone = swarm.agent("ada");
+        ledger.stop("ben");
+        Sidecar alone = ledger.agent("ada");
         receiver.await(
                 "its health reports the lost leader",
                 () -> alone.node().troubles().reason(Trouble.LEDGER).contains("no leader"));

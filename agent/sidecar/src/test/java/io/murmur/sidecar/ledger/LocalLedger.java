@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 
 /** In-process agents with a ledger of three shards. Every founder has a replica of every shard. */
 public final class LocalLedger implements AutoCloseable {
-    private final TestSwarm swarm = new TestSwarm();
+    private final TestSwarm swarm;
     private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
     private final Path folder;
     private final List<String> names;
@@ -47,6 +47,11 @@ public final class LocalLedger implements AutoCloseable {
     }
 
     public LocalLedger(Path folder, String... founders) {
+        this(new TestSwarm(), folder, founders);
+    }
+
+    LocalLedger(TestSwarm swarm, Path folder, String... founders) {
+        this.swarm = swarm;
         this.folder = folder;
         this.names = List.of(founders);
         this.ports = Ports.free(founders.length);
@@ -70,7 +75,7 @@ public final class LocalLedger implements AutoCloseable {
                         names.size());
         Map<String, String> variables = new HashMap<>();
         settings.forEach((key, value) -> variables.put(ConfigReader.variable(key), value));
-        running.put(name, swarm.start(ConfigReader.read("ledger.yaml", yaml, variables)));
+        running.put(name, swarm.start(swarm.config(variables, yaml)));
         return agent(name);
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.node;
 
+import io.murmur.sidecar.testing.InBothTopologies;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,7 +14,6 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A pattern triggers its handler. The agent is real; the entries of thirty others are synthetic. */
 @Timeout(60)
-class PatternHandlerIT {
+class PatternHandlerIT extends InBothTopologies {
     @Test
     void theHandlerReceivesThePatternAndItsSubject(@TempDir Path folder) throws Exception {
         Path output = Files.createFile(folder.resolve("output"));
@@ -31,7 +31,6 @@ class PatternHandlerIT {
                 api: {enabled: false}
                 events: {handlers: [{on: pattern, run: [/bin/sh, -c, 'echo $MURMUR_PATTERN $MURMUR_SUBJECT >> %s']}]}
                 """.formatted(output);
-        try (TestSwarm swarm = new TestSwarm()) {
             Sidecar sidecar = swarm.start(yaml);
             Eventually.until(() -> {
                 for (int agent = 1; agent <= 30; agent++) {
@@ -41,7 +40,6 @@ class PatternHandlerIT {
             });
 
             assertEquals("anomaly queue\n", Files.readString(output));
-        }
     }
 
     private static void receive(Node node, long agent, int number) {

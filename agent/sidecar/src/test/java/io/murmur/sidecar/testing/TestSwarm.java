@@ -1,5 +1,12 @@
 package io.murmur.sidecar.testing;
 
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.merkle.Hasher;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
@@ -29,13 +36,30 @@ public final class TestSwarm implements AutoCloseable {
     public static final String TREE =
             "{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2, report: 500ms}}";
 
+    private static final int BYSTANDERS = 9;
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS)
             .build();
 
     private final Keyring keyring = Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom())));
     private final List<Sidecar> agents = new CopyOnWriteArrayList<>();
+    private final List<Sidecar> bystanders = new CopyOnWriteArrayList<>();
     private int started;
+
+    /**
+     * Returns a swarm without {@link #agents}. A tree already has three groups of bystanders, and each agent that
+     * starts joins the group with the fewest of the test's agents.
+     */
+    public static TestSwarm of(Topology topology) {
+        TestSwarm swarm = new TestSwarm();
+        if (topology == Topology.TREE) {
+            swarm.bystanders.addAll(
+                    swarm.startTree(BYSTANDERS, "{agent: {name: bystander-%d}, api: {enabled: false}}"::formatted));
+            swarm.agents.clear();
+            swarm.started = 0;
+        }
+        return swarm;
+    }
 
     public Keyring keyring() {
         return keyring;
@@ -44,6 +68,15 @@ public final class TestSwarm implements AutoCloseable {
     /** Returns the running agents, in starting order. */
     public List<Sidecar> agents() {
         return List.copyOf(agents);
+    }
+
+    /** Returns the number of running agents, including bystanders. */
+    public int size() {
+        return all().size();
+    }
+
+    private List<Sidecar> all() {
+        return Stream.concat(agents.stream(), bystanders.stream()).toList();
     }
 
     /** Starts the agent {@code agent-N} with the default settings. */
@@ -61,6 +94,12 @@ public final class TestSwarm implements AutoCloseable {
             Sidecar agent = Sidecar.start(config, keyring, "test", List.of(observers));
             agents.add(agent);
             started++;
+            if (!bystanders.isEmpty()) {
+                awaitTree();
+                assertTrue(
+                        groups().stream().filter(group -> ownAgents(group) > 0).count() >= Math.min(agents.size(), 3),
+                        "the test's agents are in different groups");
+            }
             return agent;
         } catch (StoreException | IOException | InterruptedException e) {
             throw new IllegalStateException(e);
@@ -87,7 +126,7 @@ public final class TestSwarm implements AutoCloseable {
 
     /** Blocks until every group has a leader and at most the maximum size, and every agent can gather all agents. */
     public void awaitTree() {
-        Eventually.until(() -> agents.stream().allMatch(this::seesWholeTree));
+        Eventually.until(() -> all().stream().allMatch(this::seesWholeTree));
     }
 
     private boolean seesWholeTree(Sidecar agent) {
@@ -101,12 +140,12 @@ public final class TestSwarm implements AutoCloseable {
                 .gathers()
                 .start(new TallyQuery(MemberFilter.ALL, TallyQuery.By.STATUS), Duration.ofSeconds(1))
                 .join();
-        return !all.partial() && all.coverage().agents() == agents.size();
+        return !all.partial() && all.coverage().agents() == size();
     }
 
     /** Returns the running agents by group. */
     public List<List<Sidecar>> groups() {
-        return List.copyOf(agents.stream()
+        return List.copyOf(all().stream()
                 .collect(Collectors.groupingBy(
                         agent -> agent.node().gathers().group().join().group(),
                         LinkedHashMap::new,
@@ -114,8 +153,28 @@ public final class TestSwarm implements AutoCloseable {
                 .values());
     }
 
+    private long ownAgents(List<Sidecar> group) {
+        return group.stream().filter(agents::contains).count();
+    }
+
+    /** Returns the settings that place the next agent among the bystanders. A seed offers its own group. */
+    private String placement() {
+        List<Sidecar> group = Collections.min(
+                groups(), Comparator.comparingLong(this::ownAgents).thenComparingInt(List::size));
+        return "agent: {join: ['%s'], leave: 100ms}".formatted(address(group.getLast()));
+    }
+
     /** Returns the configuration of the next agent. Later YAML documents override earlier ones. */
     public Config config(String... documents) {
+        return config(Map.of(), documents);
+    }
+
+    /** Returns the configuration of the next agent, overridden by environment variables. */
+    public Config config(Map<String, String> variables, String... overrides) {
+        List<String> documents = new ArrayList<>(List.of(overrides));
+        if (!bystanders.isEmpty()) {
+            documents.addAll(List.of(TREE, placement()));
+        }
         String seed = agents.isEmpty() ? "" : "'" + address(agents.getFirst()) + "'";
         String defaults = "{agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}, api: {bind: '127.0.0.1:0'}}"
                 .formatted(started, seed);
@@ -126,8 +185,8 @@ public final class TestSwarm implements AutoCloseable {
                         .forEachEntry((section, keys) ->
                                 merged.withObjectProperty(section).setAll((ObjectNode) keys));
             }
-            return parse(merged.toString());
-        } catch (IOException e) {
+            return ConfigReader.read("test.yaml", merged.toString(), variables);
+        } catch (IOException | ConfigException e) {
             throw new IllegalArgumentException(e);
         }
     }
@@ -146,10 +205,25 @@ public final class TestSwarm implements AutoCloseable {
         return "127.0.0.1:" + agent.node().self().address().port();
     }
 
-    /** Blocks until every running agent sees all of them as live. In a tree they must fit into one group. */
+    /** Blocks until every running agent sees all of them as live. Without bystanders, they must fit into one group. */
     public void awaitMembers() {
+        if (!bystanders.isEmpty()) {
+            awaitTree();
+            return;
+        }
         Eventually.until(() ->
                 agents.stream().allMatch(agent -> agent.node().view().roster().live() == agents.size()));
+    }
+
+    /** Blocks until all agents have the same entries of scope swarm. */
+    public void awaitConvergence() {
+        Eventually.until(() -> all().stream().map(agent -> agent.node().view().state().root(Scope.SWARM, new Hasher())).distinct().count() == 1);
+    }
+
+    /** Removes the test's agents, and keeps the bystanders for the next test. */
+    public void reset() {
+        agents().forEach(bystanders.isEmpty() ? this::stop : this::leave);
+        started = 0;
     }
 
     /** Stops an agent without notifying the others. */
@@ -166,6 +240,7 @@ public final class TestSwarm implements AutoCloseable {
 
     @Override
     public void close() {
-        agents().forEach(this::stop);
+        all().forEach(this::stop);
+        bystanders.clear();
     }
 }

@@ -1,5 +1,8 @@
 package io.murmur.sidecar.voting;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.murmur.sidecar.testing.Topology;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,16 +41,17 @@ class VotingIT {
     @TempDir
     private Path folder = Path.of("");
 
-    @Test
-    void sevenAgentsDecideAndAThirdPartyVerifiesTheResult() throws Exception {
-        try (VotingSwarm swarm = new VotingSwarm(folder, VOTERS)) {
+    @ParameterizedTest
+    @CsvSource({"FLAT, 7", "TREE, 9"})
+    void sevenAgentsDecideAndAThirdPartyVerifiesTheResult(Topology topology, int agents) throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, agents, topology)) {
             swarm.found(VOTERS);
             String id = swarm.ask(0, "roll out v2");
             vote(swarm, 0, QUORUM - 1, id);
             assertEquals(1, swarm.command(6, "decisions", id).code(), "four of seven are no quorum");
             vote(swarm, QUORUM - 1, QUORUM, id);
             Path file = folder.resolve("v2.certificate");
-            for (int agent = 0; agent < VOTERS; agent++) {
+            for (int agent = 0; agent < agents; agent++) {
                 String output = swarm.succeedAt(agent, "decisions", id, "--wait=60s", "--out=" + file);
                 assertTrue(output.startsWith("roll out v2: accept (accept 5, "), output);
                 String verdict = VotingSwarm.succeed("verify", file.toString(), "--authority=" + swarm.authorityFile());

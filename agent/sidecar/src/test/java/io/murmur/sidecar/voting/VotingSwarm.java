@@ -1,5 +1,6 @@
 package io.murmur.sidecar.voting;
 
+import io.murmur.sidecar.testing.Topology;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -29,11 +30,18 @@ import org.jspecify.annotations.Nullable;
 /** Real voting agents on loopback, each with a store and an API, driven through the command line. */
 public final class VotingSwarm implements AutoCloseable {
     private final Path folder;
+    private final Topology topology;
     private final TestSwarm swarm = new TestSwarm();
     private final @Nullable Sidecar[] agents;
     private final Object changed = new Object();
 
     VotingSwarm(Path folder, int agents) {
+        this(folder, agents, Topology.FLAT);
+    }
+
+    /** Nine agents make a tree of three groups. */
+    VotingSwarm(Path folder, int agents, Topology topology) {
+        this.topology = topology;
         this.folder = folder;
         this.agents = new @Nullable Sidecar[agents];
 
@@ -82,10 +90,14 @@ public final class VotingSwarm implements AutoCloseable {
     void start() throws Exception {
         for (int agent = 0; agent < agents.length; agent++) {
             if (agents[agent] == null) {
-                agents[agent] = swarm.start(settings(agent), new ViewListener());
+                agents[agent] = swarm.start(swarm.config(topology == Topology.TREE ? TestSwarm.TREE : "{}", settings(agent)), new ViewListener());
             }
         }
+if (topology == Topology.TREE) {
+swarm.awaitTree();
+} else {
         await(() -> nodes().stream().allMatch(node -> node.view().roster().live() == agents.length));
+}
     }
 
     /** Publishes the first voter set at one agent, and waits until all have it. */
