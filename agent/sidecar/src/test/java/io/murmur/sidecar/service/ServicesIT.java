@@ -1,5 +1,6 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,7 +15,6 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,12 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Services and tags on real agents, through the HTTP API. */
 @Timeout(60)
-class ServicesIT {
-    private final TestSwarm swarm = new TestSwarm();
-
+class ServicesIT extends InBothTopologies {
     @AfterEach
     void stop() {
-        swarm.close();
+        swarm.reset();
     }
 
     private Requests join(String zone, String tags) {

@@ -157,11 +157,11 @@ public final class TestSwarm implements AutoCloseable {
         return group.stream().filter(agents::contains).count();
     }
 
-    /** Returns the settings that place the next agent among the bystanders. A seed offers its own group. */
+    /** Returns the settings that place the next agent among the bystanders: it takes its seed's offer, however slow. */
     private String placement() {
         List<Sidecar> group = Collections.min(
                 groups(), Comparator.comparingLong(this::ownAgents).thenComparingInt(List::size));
-        return "agent: {join: ['%s'], leave: 100ms}".formatted(address(group.getLast()));
+        return "{agent: {join: ['%s'], leave: 100ms}, tree: {near: 10s}}".formatted(address(group.getLast()));
     }
 
     /** Returns the configuration of the next agent. Later YAML documents override earlier ones. */
