@@ -184,7 +184,8 @@ class EntriesIT {
         entries.withCopies(swarm.size(), Duration.ofSeconds(20)).put("kept", "one");
         TooFewCopiesException few = assertThrows(
                 TooFewCopiesException.class,
-                () -> entries.withCopies(swarm.size() + 1, Duration.ofMillis(200)).put("kept", "two"));
+                () -> entries.withCopies(swarm.size() + 1, Duration.ofMillis(200))
+                        .put("kept", "two"));
         assertTrue(few.copies() >= 1 && few.copies() <= swarm.size(), few.getMessage());
         assertEquals("two", entries.get("kept").orElseThrow().text());
     }

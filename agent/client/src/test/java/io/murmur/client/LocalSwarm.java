@@ -1,6 +1,5 @@
 package io.murmur.client;
 
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.config.ConfigReader;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** Real agents on loopback, each with its API. */
 final class LocalSwarm implements AutoCloseable {
@@ -113,8 +113,14 @@ final class LocalSwarm implements AutoCloseable {
 
     /** Returns the client of an agent outside the first one's group or, if there is none, of the last agent. */
     MurmurClient farthest() {
-        List<String> near = client(0).members().stream().filter(SwarmMember::isLive).map(SwarmMember::name).toList();
-        return client(IntStream.range(0, size()).filter(i -> !near.contains("agent-" + i)).findFirst().orElse(size() - 1));
+        List<String> near = client(0).members().stream()
+                .filter(SwarmMember::isLive)
+                .map(SwarmMember::name)
+                .toList();
+        return client(IntStream.range(0, size())
+                .filter(i -> !near.contains("agent-" + i))
+                .findFirst()
+                .orElse(size() - 1));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.event;
 
-import java.util.Arrays;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,9 +13,11 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.InBothTopologies;
 import io.murmur.telemetry.vocabulary.Build;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,9 @@
 package io.murmur.sidecar.event;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import io.murmur.sidecar.testing.Topology;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
@@ -18,7 +16,9 @@ import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.InBothTopologies;
 import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.Topology;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

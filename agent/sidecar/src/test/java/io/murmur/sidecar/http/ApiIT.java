@@ -1,7 +1,5 @@
 package io.murmur.sidecar.http;
 
-import org.junit.jupiter.api.AfterEach;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,6 +15,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,6 +27,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ApiIT extends InBothTopologies {
@@ -303,7 +303,8 @@ class ApiIT extends InBothTopologies {
     void membersHealthAndVersionDescribeThisAgent() throws IOException, InterruptedException {
         MembersDocument members = Json.read(api.get("/v1/members").body(), MembersDocument.class);
         assertEquals(swarm.size(), members.live());
- assertTrue(members.members().stream().anyMatch(member -> member.self() && member.name().equals("it")));
+        assertTrue(members.members().stream()
+                .anyMatch(member -> member.self() && member.name().equals("it")));
         assertEquals(200, api.get("/v1/health/live").statusCode());
         assertEquals(200, api.get("/v1/health/ready").statusCode());
         assertNotEquals(-1, api.get("/v1/version").body().indexOf("\"version\":\"test\""));

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import org.junit.jupiter.api.AfterEach;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,11 +11,13 @@ import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Batch writes and bulk deletes. */

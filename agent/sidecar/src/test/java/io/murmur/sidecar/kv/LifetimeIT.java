@@ -1,7 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import org.junit.jupiter.api.AfterEach;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,10 +12,12 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.InBothTopologies;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -63,22 +63,23 @@ class LifetimeIT extends InBothTopologies {
 
     @Test
     void anEntryWithOwnerLifetimeExpiresWhenItsOwnerDies() throws Exception {
-            Sidecar owner = swarm.start();
-            swarm.awaitMembers();
-            Requests writer = Requests.to(owner);
-            String written = writer.put("/v1/entries/web?lifetime=owner&within=30s&copies=" + swarm.size(), "10.0.0.1")
-                    .body();
-            assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
-            assertEquals(
-                    200,
-                    writer.put("/v1/entries/plain?within=30s&copies=" + swarm.size(), "stays").statusCode());
-            assertEquals(200, api.get("/v1/entries/web").statusCode());
+        Sidecar owner = swarm.start();
+        swarm.awaitMembers();
+        Requests writer = Requests.to(owner);
+        String written = writer.put("/v1/entries/web?lifetime=owner&within=30s&copies=" + swarm.size(), "10.0.0.1")
+                .body();
+        assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
+        assertEquals(
+                200,
+                writer.put("/v1/entries/plain?within=30s&copies=" + swarm.size(), "stays")
+                        .statusCode());
+        assertEquals(200, api.get("/v1/entries/web").statusCode());
 
-            swarm.stop(owner);
+        swarm.stop(owner);
 
-            Eventually.until(() -> api.get("/v1/entries/web").statusCode() != 200);
-            assertProblem(404, api.get("/v1/entries/web"));
-            assertEquals(200, api.get("/v1/entries/plain").statusCode());
+        Eventually.until(() -> api.get("/v1/entries/web").statusCode() != 200);
+        assertProblem(404, api.get("/v1/entries/web"));
+        assertEquals(200, api.get("/v1/entries/plain").statusCode());
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.sidecar.testing.Topology;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +17,8 @@ import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
+import io.murmur.sidecar.testing.InBothTopologies;
+import io.murmur.sidecar.testing.Topology;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -45,8 +45,8 @@ class OwnedKeysIT extends InBothTopologies {
     }
 
     private String everywhere() {
- return "&within=30s&copies=" + swarm.size();
- }
+        return "&within=30s&copies=" + swarm.size();
+    }
 
     private Requests api(int index) {
         return Requests.to(swarm.agents().get(index));

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import org.junit.jupiter.api.AfterEach;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +8,7 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Conditional reads and writes: {@code If-Match} and {@code If-None-Match}. */

@@ -1,9 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.sidecar.testing.Eventually;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,14 +8,18 @@ import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents of a hierarchical swarm that have a data directory rejoin their group after a restart. */
 @Timeout(120)
@@ -88,7 +88,8 @@ class RestartIT {
 
     private Sidecar start(int index, String address) {
         String seed = index == 0 ? "" : "'" + TestSwarm.address(swarm.getFirst()) + "'";
-        return fixture.start(fixture.config(TestSwarm.TREE, """
+        return fixture.start(fixture.config(
+                TestSwarm.TREE, """
                 agent: {name: agent-%d, bind: '%s', join: [%s]}
                 store: {dataDir: '%s', interval: 100ms}
                 api: {watchHistory: 16, watchersMax: 8}

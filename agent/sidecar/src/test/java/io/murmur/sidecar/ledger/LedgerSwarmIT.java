@@ -1,7 +1,5 @@
 package io.murmur.sidecar.ledger;
 
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import io.murmur.sidecar.testing.InBothTopologies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +14,7 @@ import io.murmur.sidecar.telemetry.Dashboards;
 import io.murmur.sidecar.telemetry.ObservedSwarm;
 import io.murmur.sidecar.telemetry.OtlpReceiver;
 import io.murmur.sidecar.telemetry.OtlpReceiver.ReceivedSpan;
+import io.murmur.sidecar.testing.InBothTopologies;
 import io.murmur.sidecar.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 
 /** Three agents found a ledger by gossip, and the test uses it through the command line. */
 @Timeout(180)
@@ -51,6 +51,7 @@ class LedgerSwarmIT extends InBothTopologies {
 
     @SuppressWarnings("NullAway.Init")
     private OtlpReceiver receiver;
+
     @SuppressWarnings("NullAway.Init")
     private LocalLedger ledger;
 

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.node;
 
-import io.murmur.sidecar.testing.InBothTopologies;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,6 +13,7 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.InBothTopologies;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,15 +31,15 @@ class PatternHandlerIT extends InBothTopologies {
                 api: {enabled: false}
                 events: {handlers: [{on: pattern, run: [/bin/sh, -c, 'echo $MURMUR_PATTERN $MURMUR_SUBJECT >> %s']}]}
                 """.formatted(output);
-            Sidecar sidecar = swarm.start(yaml);
-            Eventually.until(() -> {
-                for (int agent = 1; agent <= 30; agent++) {
-                    receive(sidecar.node(), agent, agent == 7 ? 9000 : agent);
-                }
-                return Files.size(output) > 0;
-            });
+        Sidecar sidecar = swarm.start(yaml);
+        Eventually.until(() -> {
+            for (int agent = 1; agent <= 30; agent++) {
+                receive(sidecar.node(), agent, agent == 7 ? 9000 : agent);
+            }
+            return Files.size(output) > 0;
+        });
 
-            assertEquals("anomaly queue\n", Files.readString(output));
+        assertEquals("anomaly queue\n", Files.readString(output));
     }
 
     private static void receive(Node node, long agent, int number) {

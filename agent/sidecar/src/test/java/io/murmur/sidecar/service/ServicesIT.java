@@ -1,6 +1,5 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.sidecar.testing.InBothTopologies;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +14,7 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

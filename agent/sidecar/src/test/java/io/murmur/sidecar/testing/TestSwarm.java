@@ -1,12 +1,7 @@
 package io.murmur.sidecar.testing;
 
-import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.merkle.Hasher;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.ArrayList;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
@@ -15,6 +10,8 @@ import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.run.Sidecar;
@@ -23,12 +20,16 @@ import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Real agents in this JVM that share a key. Unless a test overrides it, each binds free loopback ports and joins the first. */
 public final class TestSwarm implements AutoCloseable {
@@ -217,7 +218,11 @@ public final class TestSwarm implements AutoCloseable {
 
     /** Blocks until all agents have the same entries of scope swarm. */
     public void awaitConvergence() {
-        Eventually.until(() -> all().stream().map(agent -> agent.node().view().state().root(Scope.SWARM, new Hasher())).distinct().count() == 1);
+        Eventually.until(() -> all().stream()
+                        .map(agent -> agent.node().view().state().root(Scope.SWARM, new Hasher()))
+                        .distinct()
+                        .count()
+                == 1);
     }
 
     /** Removes the test's agents, and keeps the bystanders for the next test. */

@@ -1,8 +1,5 @@
 package io.murmur.sidecar.voting;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.murmur.sidecar.testing.Topology;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +19,7 @@ import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.testing.Topology;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +28,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Voting through the command line, including crashes, revocations and changes of the voter set. */
 @Timeout(120)

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.voting;
 
-import io.murmur.sidecar.testing.Topology;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -13,6 +12,7 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.testing.Topology;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -90,14 +90,16 @@ public final class VotingSwarm implements AutoCloseable {
     void start() throws Exception {
         for (int agent = 0; agent < agents.length; agent++) {
             if (agents[agent] == null) {
-                agents[agent] = swarm.start(swarm.config(topology == Topology.TREE ? TestSwarm.TREE : "{}", settings(agent)), new ViewListener());
+                agents[agent] = swarm.start(
+                        swarm.config(topology == Topology.TREE ? TestSwarm.TREE : "{}", settings(agent)),
+                        new ViewListener());
             }
         }
-if (topology == Topology.TREE) {
-swarm.awaitTree();
-} else {
-        await(() -> nodes().stream().allMatch(node -> node.view().roster().live() == agents.length));
-}
+        if (topology == Topology.TREE) {
+            swarm.awaitTree();
+        } else {
+            await(() -> nodes().stream().allMatch(node -> node.view().roster().live() == agents.length));
+        }
     }
 
     /** Publishes the first voter set at one agent, and waits until all have it. */
