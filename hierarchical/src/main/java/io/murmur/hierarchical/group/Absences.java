@@ -84,7 +84,12 @@ public final class Absences {
             Loss loss = find(absent);
             missing += loss == null || (below > 0 && loss.isLost() && loss.atMillis() >= sinceMillis) ? 1 : 0;
         }
-        return missing;
+        return missing == 0 && below == 0 && isReuniting() ? 1 : missing;
+    }
+
+    /** Returns whether a group that was lost may still be on its way into the tree. */
+    public boolean isReuniting() {
+        return losses != null && losses.wasFoundSince(local.nowNanos() - settings.transitNanos());
     }
 
     /** Records that a group of this agent was split or merged, or that its top unit was dropped. */

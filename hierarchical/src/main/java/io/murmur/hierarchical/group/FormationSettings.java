@@ -27,6 +27,7 @@ public record FormationSettings(
         int tellings,
         int relays) {
     private static final long MILLI = 1_000_000L;
+    private static final int TRANSIT_REPORTS = 3;
     private static final int REFOUND_TIMES = 6;
 
     public FormationSettings {
@@ -53,6 +54,11 @@ public record FormationSettings(
     /** Returns {@link #forgetNanos} in milliseconds. */
     public long forgetMillis() {
         return forgetNanos / MILLI;
+    }
+
+    /** Returns how long groups and agents that move within the tree may be listed nowhere. */
+    public long transitNanos() {
+        return TRANSIT_REPORTS * reportNanos;
     }
 
     /** Returns how long a unit may be without any sign of a leader before its groups give it up. */

@@ -29,6 +29,7 @@ public final class LostGroups {
     private final List<Versioned> records = new ArrayList<>(1);
 
     private long version;
+    private long foundNanos = Long.MIN_VALUE;
     private List<MissingGroup> lost = List.of();
 
     private record Versioned(Loss loss, long version) {}
@@ -58,6 +59,14 @@ public final class LostGroups {
     public boolean isGone(long group) {
         Loss held = find(group);
         return held != null && held.state() == Loss.State.GONE;
+    }
+
+    /**
+     * Returns whether a lost group was found since {@code sinceNanos}. The record of that can arrive before the group
+     * has reported to its new unit.
+     */
+    public boolean wasFoundSince(long sinceNanos) {
+        return foundNanos >= sinceNanos;
     }
 
     /** Counts the groups that were separated from this agent, or were lost since {@code sinceMillis}. */
@@ -106,6 +115,7 @@ public final class LostGroups {
         if (admitted && loss.isLost() && !wasLost) {
             local.observe(new TopEvent.GroupLost(loss.asMissing()));
         } else if (wasLost && !loss.isLost()) {
+            foundNanos = loss.state() == Loss.State.FOUND ? local.nowNanos() : foundNanos;
             local.observe(new TopEvent.GroupResolved(loss.group(), loss.state() == Loss.State.GONE));
         }
     }

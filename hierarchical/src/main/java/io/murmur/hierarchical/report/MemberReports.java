@@ -117,6 +117,11 @@ public final class MemberReports {
         return at != null && at >= sinceNanos;
     }
 
+    /** Counts the groups that were ordered to merge since {@code sinceNanos}. */
+    int countMerged(long sinceNanos) {
+        return (int) merged.values().stream().filter(at -> at >= sinceNanos).count();
+    }
+
     /** Adds the reports of the matching members to this agent's own summary. */
     Summary sum(Summary own, LongPredicate members) {
         Summary sum = own;

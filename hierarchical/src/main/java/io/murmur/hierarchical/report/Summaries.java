@@ -66,7 +66,8 @@ public final class Summaries {
             return summary;
         }
         int uncertain = losses.countUncertain(local.nowMillis() - holdDownNanos() / NANOS_PER_MILLI);
-        return summary.plusMissing(Math.max(0, uncertain - summary.missing()));
+        int missing = Math.max(uncertain, groups.absences().isReuniting() ? 1 : 0);
+        return summary.plusMissing(Math.max(0, missing - summary.missing()));
     }
 
     /**
@@ -90,7 +91,7 @@ public final class Summaries {
 
     /**
      * Summarises a unit. Listed groups without a report count as missing. So do surplus voters in the configuration,
-     * because a new leader has yet to learn of some groups.
+     * because a new leader has yet to learn of some groups, and groups that have just been ordered to merge.
      */
     private Summary unit(int level) {
         Directory directory = groups.tree().directory(level);
@@ -106,8 +107,9 @@ public final class Summaries {
         }
         LocalGroup membership = groups.at(level);
         int voters = membership == null ? 0 : membership.impliedMembers();
+        int moving = reports.countMerged(local.nowNanos() - settings.formation().transitNanos());
         return reports.sum(of(level - 1), group -> group != own && directory != null && directory.find(group) != null)
-                .plusMissing(Math.max(0, Math.max(listed, voters) - known) + vanished(directory))
+                .plusMissing(Math.max(0, Math.max(listed, voters) - known) + vanished(directory) + moving)
                 .absentWith(directory != null && !directory.absent().isEmpty());
     }
 

@@ -1,0 +1,46 @@
+package io.murmur.hierarchical.tree;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class SwarmTermTest {
+    private static SwarmTerm term(long group, long generation, long term) {
+        return new SwarmTerm(group, generation * SwarmTerm.GENERATION + term);
+    }
+
+    @Test
+    void aRaisedTermCoversEveryTermThatWentIntoItsFloor() {
+        List<SwarmTerm> terms = LongStream.range(0, 27)
+                .mapToObj(i -> term(1 + i % 3, i / 3 % 3, 1 + i / 9))
+                .toList();
+        for (SwarmTerm own : terms) {
+            for (SwarmTerm one : terms) {
+                for (SwarmTerm other : terms) {
+                    SwarmTerm raised = own.raisedAbove(one.max(other));
+                    assertTrue(
+                            raised.covers(own) && raised.covers(one) && raised.covers(other),
+                            () -> raised + " follows " + List.of(own, one, other));
+                }
+            }
+        }
+    }
+
+    @Test
+    void anotherGroupNeverContinuesAGeneration() {
+        assertFalse(term(2, 5, 9).covers(term(1, 5, 3)));
+        assertTrue(term(1, 5, 9).covers(term(1, 5, 3)));
+    }
+
+    @Test
+    void theSidesOfAPartitionBeginDifferentGenerations() {
+        SwarmTerm before = term(1, 5, 3);
+        assertNotEquals(
+                term(2, 0, 1).raisedAbove(before).generation(),
+                term(3, 0, 1).raisedAbove(before).generation());
+    }
+}

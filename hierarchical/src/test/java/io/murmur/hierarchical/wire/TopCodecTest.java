@@ -1,0 +1,57 @@
+package io.murmur.hierarchical.wire;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.Loss;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TopCodecTest {
+    private static final Contact LAST = new Contact(7, new Address(1, 2, 7946));
+
+    static List<TopMessage> messages() {
+        List<Loss> full = IntStream.range(0, TopMessage.LOSSES_MAX)
+                .mapToObj(i -> new Loss(i + 1, Loss.State.values()[i % 4], i, LAST))
+                .toList();
+        return List.of(
+                new TopMessage.Losses(9, full),
+                new TopMessage.Losses(1, List.of(new Loss(1, Loss.State.GONE, 5, null))),
+                new TopMessage.LossesAck(9),
+                new TopMessage.Farewell(-3),
+                new TopMessage.SeatOffer(2, 4),
+                new TopMessage.SeatResponse(4, true),
+                new TopMessage.TermFloor(new SwarmTerm(4, SwarmTerm.GENERATION + 1)));
+    }
+
+    @Test
+    void everyMessageFitsIntoADatagramAndIsReadBack() {
+        for (TopMessage message : messages()) {
+            Bytes bytes = TopCodec.write(message);
+            assertTrue(bytes.length() <= 1_100, bytes.length() + " bytes");
+            assertEquals(message, TopCodec.read(bytes));
+        }
+    }
+
+    @Test
+    void aTruncatedOrExtendedMessageIsMalformed() {
+        for (TopMessage message : messages()) {
+            byte[] bytes = TopCodec.write(message).toArray();
+            for (int length = 0; length <= bytes.length + 1; length++) {
+                assertEquals(length == bytes.length, TopCodec.read(Bytes.of(Arrays.copyOf(bytes, length))) != null);
+            }
+        }
+    }
+
+    @Test
+    void aTermThatNoLeaderCouldExceedIsMalformed() {
+        assertNull(TopCodec.read(TopCodec.write(new TopMessage.TermFloor(new SwarmTerm(4, ElectionMessage.TERM_MAX)))));
+    }
+}
