@@ -87,7 +87,7 @@ final class Witness {
             case Dissolved _ -> losses.merge(loss.found());
             case FromUnit left
             when loss.atMillis() <= left.atMillis + UNIT_SLACK_MILLIS -> {
-                replace(loss, left.groups, losses);
+                replace(loss, left, losses);
                 losses.merge(loss.found());
             }
             case FromGroup left
@@ -99,11 +99,14 @@ final class Witness {
         return false;
     }
 
-    private static void replace(Loss unit, Directory groups, LostGroups losses) {
+    /** The groups count as lost since this agent last knew of them, so that their own witnesses are in time. */
+    private static void replace(Loss unit, FromUnit left, LostGroups losses) {
+        Directory groups = left.groups;
+        long sinceMillis = Math.min(unit.atMillis(), left.atMillis);
         for (int i = 0; i < groups.size(); i++) {
             Descriptor group = groups.at(i);
             if (!losses.isGone(group.group())) {
-                losses.merge(new Loss(group.group(), unit.state(), unit.atMillis(), group.node(0)));
+                losses.merge(new Loss(group.group(), unit.state(), sinceMillis, group.node(0)));
             }
         }
     }

@@ -205,7 +205,7 @@ class CountingScenarioTest {
             Census census = count(swarm, 2 * GROUP + 50);
             assertTrue(census.partial());
             assertEquals(0, census.reach());
-            assertEquals(1, census.height());
+            assertEquals(2, census.summary().missing(), "the groups of the unit that it has given up");
             assertEquals(GROUP, census.summary().live());
         }
     }

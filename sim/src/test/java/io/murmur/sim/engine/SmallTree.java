@@ -101,9 +101,10 @@ final class SmallTree implements AutoCloseable {
 
     /** Returns the oldest and the newest ready agents, as a name that resolves to a few of them would. */
     private List<Integer> seeds(int index) {
-        List<Integer> running = running().stream()
+        List<Integer> ready = running().stream()
                 .filter(seed -> agent(seed).lifecycle() == Lifecycle.READY)
                 .toList();
+        List<Integer> running = ready.isEmpty() ? running() : ready;
         return running.isEmpty()
                 ? List.of()
                 : Stream.of(running.getFirst(), running.getLast())

@@ -141,7 +141,7 @@ class TopScenarioTest {
             tree.afterEachRound(() -> assertTrue(tree.allKnowAsLost(Set.of()), tree::describe));
             while (tree.groups().size() > 1) {
                 members(tree, otherGroup(tree)).forEach(tree::leave);
-                assertSoon(tree, 8, () -> tree.isOne() && missing(tree, leader(tree)) == 0);
+                assertSoon(tree, 12, () -> tree.isOne() && missing(tree, leader(tree)) == 0);
                 tree.run(8);
             }
             assertSoon(

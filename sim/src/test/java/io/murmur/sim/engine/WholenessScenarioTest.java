@@ -1,7 +1,6 @@
 package io.murmur.sim.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -220,7 +219,7 @@ class WholenessScenarioTest {
             assertEquals(ZONE.first(), tombstones(swarm, ZONE.first()));
             advance(swarm, NOTICED + 60 * ROUNDS_PER_SECOND + RECONFIRMED + RETENTION);
             assertEquals(0, tombstones(swarm, ZONE.first()));
-            assertFalse(whole(swarm, ZONE.first()), "an agent that is cut off cannot know");
+            assertTrue(whole(swarm, ZONE.first()), "the other side has given up its unit, and forgotten it too");
         }
     }
 
