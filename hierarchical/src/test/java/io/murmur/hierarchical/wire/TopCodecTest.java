@@ -19,7 +19,7 @@ class TopCodecTest {
 
     static List<TopMessage> messages() {
         List<Loss> full = IntStream.range(0, TopMessage.LOSSES_MAX)
-                .mapToObj(i -> new Loss(i + 1, Loss.State.values()[i % 4], i, LAST))
+                .mapToObj(i -> new Loss(i + 1, List.of(Loss.State.values()).get(i % 4), i, LAST))
                 .toList();
         return List.of(
                 new TopMessage.Losses(9, full),
