@@ -140,8 +140,7 @@ final class UnitNames {
                         names != null ? names.status().coverage() : Coverage.missing(remote.names.isOverdue() ? 1 : 0));
             }
         }
-        boolean unlisted = context.agent().summaries().of(level).missing() > sum.missingGroups()
-                || (isNewUnit() && context.agent().gaps(level).changing());
+        boolean unlisted = context.agent().summaries().of(level).missing() > sum.missingGroups() || hasJustSplit();
         coverage = sum.plus(new Coverage(0, 0, 0, 0, silent || unlisted));
         children = next;
         List<NameTable> tables = next.stream().map(Child::names).toList();
@@ -156,9 +155,13 @@ final class UnitNames {
         }
     }
 
-    private boolean isNewUnit() {
+    /** A group that split together with its unit is in no directory until it has found one of the halves. */
+    private boolean hasJustSplit() {
         LocalGroup membership = context.agent().groups().at(topic.level());
-        return membership != null && membership.isYoungerThan(context.reportsNanos(SETTLING));
+        return membership != null
+                && membership.replaced() != 0
+                && membership.isYoungerThan(
+                        context.agent().settings().formation().vanishedNanos());
     }
 
     /** A lost child goes at once. A dissolved one stays until its members have had time to appear elsewhere. */
