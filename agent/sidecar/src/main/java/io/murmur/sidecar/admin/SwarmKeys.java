@@ -160,7 +160,7 @@ public final class SwarmKeys {
                     Reason.BUSY,
                     "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first");
         }
-        if (tally.coverage.partial()) {
+                if (!coversAllButLostGroups(tally.coverage)) {
             throw new OperationException(
                     Reason.BUSY,
                     "the keys of some agents are unknown, so the change might cut them off. The count is partial: "
@@ -168,14 +168,19 @@ public final class SwarmKeys {
         }
     }
 
-    private String remedy() {
+        /** A lost group blocks no step, as a dead member does not: the key may have to change because of that loss. */
+    private boolean coversAllButLostGroups(CoverageDocument coverage) {
         var tree = node.view().tree();
-        if (!node.view().legacy().isEmpty()) {
-            return ". The swarm has agents of an older release: finish the upgrade first";
-        }
-        return tree == null || tree.lost().isEmpty()
+        return !coverage.partial()
+                || (tree != null
+                        && "missing".equals(coverage.reason())
+                        && coverage.missingGroups() == tree.lost().size());
+    }
+
+    private String remedy() {
+                return node.view().legacy().isEmpty()
                 ? ""
-                : ". If a lost group is gone for good, forget it with `murmur forget --group`";
+                : ". The swarm has agents of an older release: finish the upgrade first";
     }
 
     /** Waits until the keys of every live agent match, or until the timeout. */
@@ -190,7 +195,7 @@ public final class SwarmKeys {
     private boolean isApplied(Predicate<List<Integer>> wanted) {
         try {
             Tally tally = tally(GatherRequest.SWARM);
-            return !tally.coverage.partial() && tally.others(wanted).isEmpty();
+            return coversAllButLostGroups(tally.coverage) && tally.others(wanted).isEmpty();
         } catch (OperationException e) {
             return false; // the step is published, so it must not be reported as rejected
         }

@@ -114,5 +114,17 @@ class TreeKeysIT {
         OperationException unknown = assertThrows(OperationException.class, () -> keys.use(next));
         assertEquals(Reason.BUSY, unknown.reason());
         assertTrue(String.valueOf(unknown.getMessage()).contains("partial"), unknown.getMessage());
+
+        Eventually.until(() -> isAccepted(next));
+        assertTrue(tally().coverage().partial(), "lost groups, like dead members, block no step");
+    }
+
+    private boolean isAccepted(int key) {
+        try {
+            keys.use(key);
+            return true;
+        } catch (OperationException e) {
+            return false;
+        }
     }
 }
