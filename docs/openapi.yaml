@@ -807,7 +807,18 @@ paths:
   /v1/leader:
     get:
       operationId: getLeader
-      summary: Returns the leader of this agent's group.
+      summary: "Returns the leader of this agent's group, or of the swarm."
+      parameters:
+        - name: level
+          in: query
+          required: false
+          description: "Whose leader: that of this agent's group, or that of the top of the tree, which leads the swarm."
+          schema:
+            type: string
+            enum:
+              - group
+              - top
+            default: group
       security:
         - token:
             - read
@@ -827,7 +838,18 @@ paths:
   /v1/leader/watch:
     get:
       operationId: getLeaderWatch
-      summary: "Watches the leader of this agent's group, as server-sent events."
+      summary: "Watches the leader of this agent's group, or of the swarm, as server-sent events."
+      parameters:
+        - name: level
+          in: query
+          required: false
+          description: "Whose leader: that of this agent's group, or that of the top of the tree, which leads the swarm."
+          schema:
+            type: string
+            enum:
+              - group
+              - top
+            default: group
       security:
         - token:
             - read
@@ -841,7 +863,7 @@ paths:
                 type: string
               x-events:
                 - event: leader
-                  description: "The leader, its term or this agent's right to act changed. The first event is sent immediately."
+                  description: "The leader, its term, this agent's right to act or the lost groups changed. The first event is sent immediately."
                   data:
                     $ref: "#/components/schemas/Leader"
         "404":
@@ -850,6 +872,36 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/groups/{id}:
+    delete:
+      operationId: deleteGroupsById
+      summary: "Forgets a lost group, so that the swarm stops waiting for it."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The id of the lost group, as listed by `GET /v1/swarm`."
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Lost"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `flat`: This swarm has no leaders."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/members:
@@ -4141,7 +4193,7 @@ components:
           $ref: "#/components/schemas/Coverage"
           description: whom the answer covers
     Leader:
-      description: The leader of the agent's own group.
+      description: "The leader of the agent's own group or, with `level=top`, of the swarm."
       type: object
       required:
         - term
@@ -4157,7 +4209,7 @@ components:
         term:
           type: integer
           format: int64
-          description: "the fencing token: a later leader of this group has a higher term. Terms of different groups are not comparable"
+          description: "the fencing token: a later leader of this group has a higher term. Terms of different groups are not comparable. With `level=top`, the second part of the swarm's term, which never decreases"
         leads:
           type: boolean
           description: whether this agent is the leader
@@ -4168,6 +4220,19 @@ components:
           type: integer
           format: int64
           description: "when the lease expires unless renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
+        generation:
+          type: integer
+          format: int64
+          description: "with `level=top`, the first part of the swarm's term. It increases, in irregular steps, whenever another group becomes the top. Each side of a long partition has its own generation and leader"
+        token:
+          type: integer
+          format: int64
+          description: "with `level=top`, the fencing token: generation and term in one number, ordered like the pair"
+        lostGroups:
+          type: array
+          items:
+            $ref: "#/components/schemas/Lost"
+          description: "with `level=top`, the groups that the leader cannot reach"
     LedgerKey:
       description: "A ledger key, as a request read or wrote it."
       type: object

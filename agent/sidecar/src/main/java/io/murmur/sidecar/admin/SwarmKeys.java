@@ -160,7 +160,7 @@ public final class SwarmKeys {
                     Reason.BUSY,
                     "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first");
         }
-                if (!coversAllButLostGroups(tally.coverage)) {
+        if (!coversAllButLostGroups(tally.coverage)) {
             throw new OperationException(
                     Reason.BUSY,
                     "the keys of some agents are unknown, so the change might cut them off. The count is partial: "
@@ -168,7 +168,7 @@ public final class SwarmKeys {
         }
     }
 
-        /** A lost group blocks no step, as a dead member does not: the key may have to change because of that loss. */
+    /** A lost group blocks no step, as a dead member does not: the key may have to change because of that loss. */
     private boolean coversAllButLostGroups(CoverageDocument coverage) {
         var tree = node.view().tree();
         return !coverage.partial()
@@ -178,7 +178,7 @@ public final class SwarmKeys {
     }
 
     private String remedy() {
-                return node.view().legacy().isEmpty()
+        return node.view().legacy().isEmpty()
                 ? ""
                 : ". The swarm has agents of an older release: finish the upgrade first";
     }
@@ -195,7 +195,8 @@ public final class SwarmKeys {
     private boolean isApplied(Predicate<List<Integer>> wanted) {
         try {
             Tally tally = tally(GatherRequest.SWARM);
-            return coversAllButLostGroups(tally.coverage) && tally.others(wanted).isEmpty();
+            return coversAllButLostGroups(tally.coverage)
+                    && tally.others(wanted).isEmpty();
         } catch (OperationException e) {
             return false; // the step is published, so it must not be reported as rejected
         }
