@@ -26,7 +26,7 @@ import java.util.List;
  * of any release therefore see the agent as a live member, and it detects their failures.
  *
  * <p>All its datagrams have the swarm bit set. Flat agents then do not compare their whole state with it, and other
- * tree agents can tell its pings from those of a flat agent.
+ * tree agents can distinguish its pings from those of a flat agent.
  */
 final class FlatMembership implements Host {
     /** The number of members to which a round sends the queued claims. */

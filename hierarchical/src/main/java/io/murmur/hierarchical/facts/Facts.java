@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts in a state, by agent. Immutable, so the simulated agents of a group share one instance. It says nothing
- * about liveness: a fact counts only while the roster lists its owner as live.
+ * The facts in a state, by agent. Immutable, so the simulated agents of a group share one instance. It ignores
+ * liveness: a fact counts only while the roster lists its owner as live.
  */
 public final class Facts {
     /** The facts of a state that has none. */

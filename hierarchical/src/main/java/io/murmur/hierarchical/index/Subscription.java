@@ -157,14 +157,14 @@ final class Subscription {
 
     /** Returns whether the first version is still worth waiting for. */
     boolean isPending() {
-        return snapshot == null && !hasWaited(patienceNanos());
+        return snapshot == null && !hasWaited(answerTimeoutNanos());
     }
 
     /**
      * A new leader waits for the names of each child until the child would be lost. Otherwise it would withdraw the
      * instances below its dead predecessor, whose unit is still electing. Its own subscribers wait longer.
      */
-    private long patienceNanos() {
+    private long answerTimeoutNanos() {
         long lostNanos = context.agent().settings().formation().vanishedNanos() + context.reportsNanos(1);
         int depth = topic.kind() == Topic.Kind.NEAREST ? 2 * context.tree().top() - topic.level() : topic.level();
         return working || topic.kind() == Topic.Kind.NAMES

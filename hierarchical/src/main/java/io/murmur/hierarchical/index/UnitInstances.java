@@ -115,7 +115,7 @@ final class UnitInstances {
         boolean truncated;
         boolean pending;
         boolean silent;
-        /** Whether a list is partial. The names of its child may say otherwise, because they travel separately. */
+        /** Whether a list is partial. The names of its child may disagree, because they travel separately. */
         boolean partial;
 
         Round(Supplier<@Nullable Listing> own) {

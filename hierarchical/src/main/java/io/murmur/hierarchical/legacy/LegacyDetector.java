@@ -88,11 +88,6 @@ public final class LegacyDetector {
         return legacyMembers;
     }
 
-    /** Returns whether this agent reports to {@code agent}, and knows it to be old. */
-    public boolean isLegacyLeader(long agent) {
-        return agent == leader && leaderRelease == Release.OLD;
-    }
-
     /** Adds this protocol's messages to the datagram of a report. */
     public void annotate(LocalGroup membership, long to, DatagramWriter datagram) {
         if (to != leader || membership.election().term() != term) {

@@ -93,7 +93,7 @@ public final class TreeDissemination implements Dissemination {
         if (!usesMulticast(entry)) {
             return false;
         }
-        if (hops < HOPS_UNKNOWN) { // catching up says nothing about the swarm's write rate
+        if (hops < HOPS_UNKNOWN) { // catching up does not reflect the swarm's write rate
             rate().record(relayedBytes(entry));
         } else if (TimeUnit.MILLISECONDS.toNanos(local.nowMillis() - Version.millis(entry.version())) > travelNanos()) {
             rate().recordOverdue();

@@ -4,7 +4,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendBudget;
 
 /**
- * Estimates the swarm's write rate. Every agent receives every update, so each can tell by itself whether updates are
+ * Estimates the swarm's write rate. Every agent receives every update, so each can detect by itself whether updates are
  * streaming, and whether the relays can carry more. Both estimates are leaky buckets, stored as the time at which they
  * are empty.
  */

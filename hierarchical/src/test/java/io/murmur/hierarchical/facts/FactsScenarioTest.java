@@ -99,13 +99,14 @@ class FactsScenarioTest {
                 .toList();
     }
 
-    /** Asserts that each agent comes to hold exactly the facts of its running mates, and that repair then stops. */
+    /** Asserts that each agent comes to hold exactly the facts of its running members, and that repair then stops. */
     private void assertSettles() {
         swarm.run(30 * SECOND);
         for (int agent : running()) {
-            Set<Long> mates =
-                    groupOf(agent).stream().map(mate -> Swarm.member(mate).id()).collect(Collectors.toSet());
-            assertEquals(mates, ownersAt(agent), "at agent " + agent);
+            Set<Long> members = groupOf(agent).stream()
+                    .map(member -> Swarm.member(member).id())
+                    .collect(Collectors.toSet());
+            assertEquals(members, ownersAt(agent), "at agent " + agent);
         }
         assertQuiet();
     }
@@ -139,7 +140,7 @@ class FactsScenarioTest {
                 .orElseThrow();
 
         groupOf(0).stream().skip(3).forEach(this::leave);
-        groupOf(last).stream().filter(mate -> mate != last).forEach(this::leave);
+        groupOf(last).stream().filter(member -> member != last).forEach(this::leave);
 
         assertSettles();
         assertEquals(swarm.group(0), swarm.group(last));

@@ -22,7 +22,7 @@ final class ContentFetch {
     /**
      * An agent to request the value from.
      *
-     * @param reach tells an agent that lacks the value where to get it: {@link Scope#GROUP} from its parent in the
+     * @param reach where an agent that lacks the value gets it: {@link Scope#GROUP} from its parent in the
      *     group's distribution tree, {@link Scope#SWARM} from its upstream agent
      */
     record Source(Address address, Scope reach) {}

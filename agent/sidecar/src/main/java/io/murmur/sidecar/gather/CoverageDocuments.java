@@ -6,7 +6,7 @@ import io.murmur.sidecar.http.Encodings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON document that says whom an answer covers. */
+/** The JSON document for the coverage of an answer. */
 public final class CoverageDocuments {
     private CoverageDocuments() {}
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how far an entry has spread. Gossip samples only the agent's group, so in a small tree every agent is asked
+ * Reports how far an entry has spread. Gossip samples only the agent's group, so in a small tree every agent is asked
  * instead. Calls may block, so run them on a virtual thread.
  */
 record Convergences(Node node) {

@@ -76,11 +76,6 @@ public final class PublishedIndex<V> implements Observer {
                 : "";
     }
 
-    /** Returns an agent's entry with a name, or null if there is none. */
-    public @Nullable Item<V> get(long owner, String name) {
-        return items.get(new Id(owner, name));
-    }
-
     /** Returns all entries, in no particular order. */
     public Stream<Item<V>> items() {
         return items.values().stream();

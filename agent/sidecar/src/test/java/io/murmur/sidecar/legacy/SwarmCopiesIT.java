@@ -40,7 +40,7 @@ class SwarmCopiesIT {
         List<List<Sidecar>> groups = new ArrayList<>(swarm.groups());
         groups.sort(Comparator.comparingInt(List::size));
         owner = groups.getLast().stream()
-                .filter(mate -> !mate.equals(swarm.agents().getFirst()) && !leads(mate))
+                .filter(member -> !member.equals(swarm.agents().getFirst()) && !leads(member))
                 .findFirst()
                 .orElseThrow();
         reader = groups.getFirst().getFirst();

@@ -49,11 +49,12 @@ class OwnFactsIT {
 
     private boolean eachHoldsOnlyItsGroup() {
         return swarm.groups().stream().allMatch(group -> {
-            Set<Long> mates =
-                    group.stream().map(mate -> mate.node().self().id()).collect(Collectors.toSet());
+            Set<Long> members =
+                    group.stream().map(member -> member.node().self().id()).collect(Collectors.toSet());
             return group.stream()
-                    .allMatch(mate -> mates.equals(
-                            facts(mate, Scope.GROUP).stream().map(Entry::owner).collect(Collectors.toSet())));
+                    .allMatch(member -> members.equals(facts(member, Scope.GROUP).stream()
+                            .map(Entry::owner)
+                            .collect(Collectors.toSet())));
         });
     }
 

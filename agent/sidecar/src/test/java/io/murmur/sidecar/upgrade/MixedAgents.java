@@ -154,7 +154,7 @@ final class MixedAgents implements AutoCloseable {
 
     /** Blocks until a check passes at every running agent. On a timeout, fails with what is wrong. */
     void awaitAll(String what, Check check) throws Exception {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("murmur.patience", 120));
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("murmur.timeoutSeconds", 120));
         Callable<List<String>> faults = () -> {
             List<String> found = new ArrayList<>();
             for (int agent : running()) {
