@@ -2,6 +2,7 @@ package io.murmur.hierarchical.facts;
 
 import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -16,8 +17,12 @@ public record EntryFields(Map<String, String> values, Map<String, String> tags) 
     static final String TAGS = "tags";
 
     public EntryFields {
-        values = Map.copyOf(values);
-        tags = Map.copyOf(tags);
+        values = sorted(values);
+        tags = sorted(tags);
+    }
+
+    private static Map<String, String> sorted(Map<String, String> fields) {
+        return fields.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableSortedMap(new TreeMap<>(fields));
     }
 
     /** Encodes the fields in the order of their names. */
@@ -31,7 +36,7 @@ public record EntryFields(Map<String, String> values, Map<String, String> tags) 
 
     private static StringJoiner object(Map<String, String> fields) {
         StringJoiner json = new StringJoiner(",", "{", "}");
-        new TreeMap<>(fields).forEach((name, value) -> json.add(quote(name) + ":" + quote(value)));
+        fields.forEach((name, value) -> json.add(quote(name) + ":" + quote(value)));
         return json;
     }
 

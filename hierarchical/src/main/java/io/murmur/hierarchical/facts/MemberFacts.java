@@ -6,6 +6,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,8 @@ public record MemberFacts(
         List<Integer> keys,
         List<ServiceFact> services) {
     /** The facts of an agent that has published none. */
-    public static final MemberFacts NONE = new MemberFacts(0, List.of(), Map.of(), null, List.of(), List.of());
+    public static final MemberFacts NONE =
+            new MemberFacts(0, List.of(), Collections.emptyMap(), null, List.of(), List.of());
 
     /** Decodes an agent's entries. If a fact exists in both scopes, the newer entry counts. */
     static MemberFacts of(long owner, List<Entry> entries) {
@@ -57,7 +59,7 @@ public record MemberFacts(
                 List.copyOf(entries.stream()
                         .sorted(Comparator.comparing(Entry::key))
                         .toList()),
-                fields == null ? Map.of() : fields.tags(),
+                fields == null ? Collections.emptyMap() : fields.tags(),
                 condition == null ? null : AgentCondition.read(condition),
                 keys == null ? List.of() : decodeKeys(keys.value()),
                 List.copyOf(services));

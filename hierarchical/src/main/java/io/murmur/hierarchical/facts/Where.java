@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.facts;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -33,7 +34,7 @@ public record Where(String name, boolean equal, String value) {
 
     /** Returns whether an agent's tags meet all conditions. */
     public static boolean all(List<Where> conditions, Map<String, String> tags) {
-        return all(conditions, tags, Map.of());
+        return all(conditions, tags, Collections.emptyMap());
     }
 
     /** Returns whether an instance meets all conditions. Its own tags take precedence over its agent's. */

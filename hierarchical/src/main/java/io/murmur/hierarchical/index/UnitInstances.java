@@ -5,6 +5,7 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ final class UnitInstances {
     private final String service;
     private final int hash;
     private final Sample sample = new Sample();
-    private Map<Long, Subscription> subscriptions = Map.of();
+    private Map<Long, Subscription> subscriptions = Collections.emptyMap();
     private @Nullable Listing last;
     /** Since when some child has been awaited. */
     private long pendingNanos = NEVER;

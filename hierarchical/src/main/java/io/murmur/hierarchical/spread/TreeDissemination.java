@@ -17,7 +17,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * tree, and announcements reach the members that it missed. Both share one send limit, and both are created lazily.
  */
 public final class TreeDissemination implements Dissemination {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
     /** The hop count of an entry that arrived by repair or on request. */
     private static final int HOPS_UNKNOWN = 255;
 
@@ -95,7 +96,7 @@ public final class TreeDissemination implements Dissemination {
         }
         if (hops < HOPS_UNKNOWN) { // catching up does not reflect the swarm's write rate
             rate().record(relayedBytes(entry));
-        } else if (TimeUnit.MILLISECONDS.toNanos(local.nowMillis() - Version.millis(entry.version())) > travelNanos()) {
+        } else if (local.nowMillis() - Version.millis(entry.version()) > travelNanos() / NANOS_PER_MILLI) {
             rate().recordOverdue();
         }
         announcements().add(entry, Math.max(0, roundsToAll() - hops));

@@ -13,6 +13,7 @@ import io.murmur.hierarchical.wire.TopMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ final class SeatOffers {
     private final AgentContext local;
     private final LocalGroups groups;
     private final long unit;
-    private Map<Long, Offer> offers = Map.of();
+    private Map<Long, Offer> offers = Collections.emptyMap();
 
     private static final class Offer {
         final Backoff backoff = new Backoff();

@@ -9,6 +9,7 @@ import io.murmur.protocol.expiry.Presence;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,7 @@ final class OwnerMonitor {
                 inquiry.probes++;
             }
         });
-        Map<Long, Unlisted> unlisted = ended.isEmpty() ? Map.of() : unlisted();
+        Map<Long, Unlisted> unlisted = ended.isEmpty() ? Collections.emptyMap() : unlisted();
         for (long id : ended) {
             Inquiry inquiry = inquiries.remove(id);
             Unlisted still = unlisted.get(id);

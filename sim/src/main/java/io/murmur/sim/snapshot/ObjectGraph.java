@@ -10,6 +10,9 @@ import com.esotericsoftware.kryo.util.DefaultClassResolver;
 import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import com.esotericsoftware.minlog.Log;
 import io.murmur.protocol.merkle.Hasher;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.objenesis.instantiator.ObjectInstantiator;
@@ -55,12 +58,29 @@ public final class ObjectGraph {
             if (type.isRecord()) {
                 return new RecordCodec(type);
             }
+            if (type == Collections.unmodifiableSortedMap(new TreeMap<>()).getClass()) {
+                return new SortedViewCodec();
+            }
             if (type == Hasher.class) {
                 return new HasherCodec();
             }
             return type.getName().startsWith("java.util.ImmutableCollections$")
                     ? new ImmutableCodec()
                     : super.getDefaultSerializer(type);
+        }
+    }
+
+    /** Serialises an unmodifiable sorted map by its contents, because Kryo restores a map by putting them. */
+    private static final class SortedViewCodec extends Serializer<SortedMap<?, ?>> {
+        @Override
+        public void write(Kryo kryo, Output output, SortedMap<?, ?> map) {
+            kryo.writeObject(output, new TreeMap<>(map));
+        }
+
+        @Override
+        public SortedMap<?, ?> read(Kryo kryo, Input input, Class<? extends SortedMap<?, ?>> type) {
+            SortedMap<?, ?> contents = kryo.readObject(input, TreeMap.class);
+            return Collections.unmodifiableSortedMap(contents);
         }
     }
 

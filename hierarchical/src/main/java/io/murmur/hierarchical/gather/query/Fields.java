@@ -9,9 +9,10 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -81,9 +82,9 @@ public final class Fields {
     }
 
     public static Map<String, String> tags(RecordReader from) {
-        Map<String, String> tags = new HashMap<>();
+        SortedMap<String, String> tags = new TreeMap<>();
         list(from, in -> Map.entry(text(in), text(in))).forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
-        return Map.copyOf(tags);
+        return Collections.unmodifiableSortedMap(tags);
     }
 
     public static void where(RecordWriter to, List<Where> conditions) {
