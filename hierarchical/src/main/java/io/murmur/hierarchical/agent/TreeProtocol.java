@@ -197,10 +197,10 @@ final class TreeProtocol {
 
     /**
      * Handles a merge order. A group's leader receives it from the leader of the parent unit, and other members receive
-     * it from a peer.
+     * it from a peer. A leaving agent ignores it, or it would join the other group and be declared dead there.
      */
     private void onMerge(TreeMessage.Merge merger, long from) {
-        if (hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
+        if (local.lifecycle().leaving() || hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
             return;
         }
         LocalGroup membership = groups.of(merger.group());

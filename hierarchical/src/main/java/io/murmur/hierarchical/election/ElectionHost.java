@@ -39,6 +39,11 @@ public interface ElectionHost {
         return value;
     }
 
+    /** Returns whether the leader notifies the members that it removes. Otherwise they find out when they campaign. */
+    default boolean notifiesRemoved() {
+        return false;
+    }
+
     /** Emits an event to observers. */
     void observe(ElectionEvent event);
 }

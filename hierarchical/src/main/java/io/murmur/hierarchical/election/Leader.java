@@ -39,6 +39,9 @@ final class Leader implements Role {
      */
     private long persistDeadlineNanos = Long.MAX_VALUE;
 
+    /** The responsive members that the latest step removed. They are notified once it is committed. */
+    private Ids dismissed = Ids.NONE;
+
     Leader(ElectionContext context, Poll votes) {
         this(context, votes.granted(), votes.relays());
     }
@@ -279,6 +282,7 @@ final class Leader implements Role {
         boolean committed =
                 followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
         if (committed && acts(context.nowNanos) && context.wanted.size() > 0) {
+            notifyDismissed();
             Configuration next = nextConfiguration();
             boolean stuck = !next.equals(configuration) && !configure(next);
             persistDeadlineNanos = stuck
@@ -298,10 +302,7 @@ final class Leader implements Role {
         if (next.equals(current)) {
             return next;
         }
-        long[] removed = followers.all().stream()
-                .filter(follower -> follower.respondedSince(recentNanos()) && !next.contains(follower.id))
-                .mapToLong(follower -> follower.id)
-                .toArray();
+        long[] removed = responsiveOutside(next);
         if (removed.length == 0 || responsive - removed.length >= next.quorum()) {
             return next;
         }
@@ -311,9 +312,25 @@ final class Leader implements Role {
         return current.towards(Ids.of(retained), context.id, responsive);
     }
 
+    private long[] responsiveOutside(Configuration next) {
+        return followers.all().stream()
+                .filter(follower -> follower.respondedSince(recentNanos()) && !next.contains(follower.id))
+                .mapToLong(follower -> follower.id)
+                .toArray();
+    }
+
+    private void notifyDismissed() {
+        int number = context.configuration().stamp().number();
+        for (int i = 0; i < dismissed.size(); i++) {
+            context.send(dismissed.at(i), new ElectionMessage.Removal(context.group, term, number));
+        }
+        dismissed = Ids.NONE;
+    }
+
     private boolean configure(Configuration next) {
         boolean kept = context.configure(next);
         if (kept) {
+            dismissed = context.host.notifiesRemoved() ? Ids.of(responsiveOutside(next)) : Ids.NONE;
             followers.setMembers(next.members());
         }
         return kept;

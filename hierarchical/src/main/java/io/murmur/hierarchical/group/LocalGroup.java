@@ -272,6 +272,12 @@ public final class LocalGroup implements ElectionHost {
         return kept;
     }
 
+    /** A leaving member of a unit waits for its removal, and never campaigns. */
+    @Override
+    public boolean notifiesRemoved() {
+        return level > 0;
+    }
+
     @Override
     public void observe(ElectionEvent event) {
         if (event instanceof ElectionEvent.BecameLeader) {

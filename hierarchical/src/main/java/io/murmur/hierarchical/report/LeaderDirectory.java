@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,25 @@ public final class LeaderDirectory {
                 list(membership.level(), below, 0);
             }
         }
+    }
+
+    /**
+     * Puts the elected leader first in a descriptor of an earlier term. A leaving agent does not report, so it receives
+     * no descriptors, yet its successor asks it for the unit's leader. The leader's own descriptor supersedes this one.
+     */
+    void nameLeader(LocalGroup membership) {
+        Descriptor known = groups.tree().unit(membership.level());
+        Contact leader = membership.leader();
+        long term = membership.election().term();
+        if (known == null || leader == null || known.group() != membership.group() || known.term() >= term) {
+            return;
+        }
+        List<Contact> nodes = Stream.concat(
+                        Stream.of(leader),
+                        known.nodes().stream().filter(node -> node.id() != leader.id() && node.id() != local.id()))
+                .limit(Descriptor.NODES_MAX)
+                .toList();
+        groups.tree(groups.tree().with(new Descriptor(known.group(), known.level(), term, 0, nodes, known.zone())));
     }
 
     /** Returns the most common zone among the members. */

@@ -180,6 +180,8 @@ public final class Reports {
             if (self != null) {
                 sync.leaderDirectory().list(membership.level(), self, report.replaced());
             }
+        } else if (local.lifecycle().leaving()) {
+            sync.leaderDirectory().nameLeader(membership);
         }
         sync.leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
         return null;

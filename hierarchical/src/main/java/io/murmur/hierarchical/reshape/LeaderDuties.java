@@ -17,8 +17,11 @@ import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A leader's periodic maintenance. It publishes the group's descriptor, joins the parent unit, and splits a group that
@@ -31,6 +34,9 @@ public final class LeaderDuties {
     private final LeaderDirectory leaderDirectory;
     private final Summaries summaries;
     private final ReshapeOrders orders;
+
+    /** Since when a merge has been postponed in the unit at each level, or 0. */
+    private final long[] postponedNanos = new long[Descriptor.LEVEL_MAX + 1];
 
     private record Sized(Descriptor group, int size) {}
 
@@ -112,6 +118,7 @@ public final class LeaderDuties {
         Sized smallest =
                 sized.stream().min(Comparator.comparingInt(Sized::size)).orElse(null);
         if (smallest == null || smallest.size() >= settings.formation().groupMin()) {
+            postponedNanos[membership.level()] = 0;
             return;
         }
         int sizeMax = settings.formation().groupMax() - smallest.size();
@@ -158,6 +165,34 @@ public final class LeaderDuties {
     }
 
     /**
+     * Returns whether to postpone a merge that would cost the unit its quorum. Meanwhile its seats are filled, or a
+     * restarting agent returns. The wait is bounded, because neither may happen.
+     */
+    private boolean postpones(LocalGroup unit, Descriptor dissolving) {
+        int level = unit.level();
+        Configuration voters = unit.election().configuration();
+        long staying = Arrays.stream(voters.members().toArray())
+                .filter(voter -> stays(voter, dissolving))
+                .count();
+        long sinceNanos = postponedNanos[level] == 0 ? local.nowNanos() : postponedNanos[level];
+        boolean postpones = staying < voters.quorum()
+                && local.nowNanos() - sinceNanos < settings.formation().refoundNanos();
+        postponedNanos[level] = postpones ? sinceNanos : 0;
+        return postpones;
+    }
+
+    /** Returns whether a voter is a node of a group that remains. Any other may be leaving, or about to move. */
+    private boolean stays(long voter, Descriptor dissolving) {
+        int level = dissolving.level() + 1;
+        Directory directory = groups.tree().directory(level);
+        Stream<Descriptor> listed = directory == null
+                ? Stream.empty()
+                : IntStream.range(0, directory.size()).mapToObj(directory::at);
+        return Stream.concat(groups.tree().chain().stream().limit(level), listed)
+                .anyMatch(group -> group.group() != dissolving.group() && group.numberOf(voter) >= 0);
+    }
+
+    /**
      * Orders one group to merge into the other. This agent's own group is always the survivor, so that the unit keeps
      * its leader.
      */
@@ -165,7 +200,7 @@ public final class LeaderDuties {
         Descriptor dissolving = isOwn(smallest) ? other : smallest;
         Descriptor into = isOwn(smallest) ? smallest : other;
         Contact leader = dissolving.node(0);
-        if (leader != null) {
+        if (leader != null && !postpones(membership, dissolving)) {
             TreeMessage order = new TreeMessage.Merge(
                     dissolving.group(), membership.election().term(), into);
             local.send(leader.address(), TreeCodec.wrap(order));

@@ -101,6 +101,11 @@ public final class TreeMerge {
                 .skip(level)
                 .forEach(unit -> unit.nodes().forEach(node -> addLostNode(node, false)));
         groups.formerNodes().forEach(node -> addLostNode(node, false));
+        for (int i = 0; directory != null && i < directory.size(); i++) { // the listed leaders may all have left
+            directory.at(i).nodes().stream()
+                    .filter(node -> local.roster().find(node.id()) == null)
+                    .forEach(node -> addLostNode(node, false));
+        }
     }
 
     /**

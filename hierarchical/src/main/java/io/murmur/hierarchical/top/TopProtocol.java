@@ -238,11 +238,12 @@ public final class TopProtocol {
     public boolean mayStop() {
         for (int level = 1; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
-            if (membership != null && membership.election().configuration().contains(local.id())) {
+            if (membership != null && membership.election().votes()) {
                 return false;
             }
         }
-        return groups.heldSeats().stream().noneMatch(LocalGroup::isLed); // a removed voter gets no heartbeats
+        return groups.heldSeats().stream()
+                .noneMatch(seat -> seat.isLed() && seat.election().votes());
     }
 
     /** Starts or continues to announce the groups that end with this agent's departure. */
