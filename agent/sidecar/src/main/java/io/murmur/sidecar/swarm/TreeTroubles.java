@@ -8,6 +8,7 @@ import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
+import java.lang.System.Logger;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,9 +17,11 @@ public final class TreeTroubles implements Feature {
     /** Consecutive one-second ticks without a top before the trouble. An election is known everywhere sooner. */
     private static final int TICKS_MIN = 5;
 
-    private static final int NAMED_MAX = 3;
+    static final int NAMED_MAX = 3;
+    private static final Logger LOG = System.getLogger(TreeTroubles.class.getName());
 
     private final Node node;
+    private final LossLog losses = new LossLog();
     private int ticks;
 
     public TreeTroubles(Node node) {
@@ -33,6 +36,7 @@ public final class TreeTroubles implements Feature {
             return;
         }
         Troubles troubles = node.troubles();
+        losses.update(tree.lost()).forEach(line -> LOG.log(line.level(), line.template(), line.group()));
         if (tree.lost().isEmpty()) {
             troubles.clear(Trouble.LOST, "no group is lost any more");
         } else {
