@@ -197,10 +197,11 @@ final class TreeProtocol {
 
     /**
      * Handles a merge order. A group's leader receives it from the leader of the parent unit, and other members receive
-     * it from a peer. A leaving agent ignores it, or it would join the other group and be declared dead there.
+     * it from a peer. A leaving agent stays in its level-0 group, or it would be declared dead in the other.
      */
     private void onMerge(TreeMessage.Merge merger, long from) {
-        if (local.lifecycle().leaving() || hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
+        boolean stays = local.lifecycle().leaving() && merger.group() == local.group();
+        if (stays || hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
             return;
         }
         LocalGroup membership = groups.of(merger.group());
