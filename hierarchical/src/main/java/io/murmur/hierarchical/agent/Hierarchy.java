@@ -20,16 +20,11 @@ import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.spread.TreeDissemination;
-import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.values.Values;
 import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.wire.DecodeResult;
-import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.Family;
-import io.murmur.hierarchical.wire.TreeCodec;
-import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
@@ -288,14 +283,14 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
             groups.addresses().put(datagram.sender(), reply.to());
         }
         switch (body.first()) {
-            case Family.ELECTION -> onElectionMessage(body, datagram.sender());
+            case Family.ELECTION -> inbox().onElectionMessage(body, datagram.sender());
             case Family.GATHER, Family.INDEX -> queries().receive(body, datagram.sender(), reply);
             case Family.VALUES -> links().receive(body, datagram.sender(), reply);
             case Family.SPREAD -> dissemination.receive(body, datagram, reply);
-            case Family.TREE -> onTreeMessage(body, datagram, reply);
+            case Family.TREE -> inbox().onTreeMessage(body, datagram, reply);
             case Family.LEGACY -> {
                 if (!treeProtocol.legacy().receive(body, datagram, reply)) {
-                    reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
+                    inbox().reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
                 }
             }
             case Family.TOP -> treeProtocol.onTopMessage(body, datagram, reply);
@@ -304,48 +299,12 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
                     decisions.receive(body, datagram.sender(), reply);
                 }
             }
-            default -> reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
+            default -> inbox().reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }
 
-    private void onElectionMessage(Bytes body, long from) {
-        byte[] bytes = body.toArray();
-        switch (ElectionReader.read(bytes, 0, bytes.length)) {
-            case DecodeResult.Read(var message) -> {
-                if (!groups.receive(from, message)) {
-                    reject(from, TreeEvent.Reason.FOREIGN_GROUP);
-                }
-            }
-            case DecodeResult.Rejected _ -> reject(from, TreeEvent.Reason.MALFORMED);
-        }
-    }
-
-    private void onTreeMessage(Bytes body, DatagramReader datagram, Reply reply) {
-        TreeMessage message = TreeCodec.read(body);
-        if (message == null) {
-            reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
-        } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {
-            onJoinRequest(seek.self(), datagram.group(), reply);
-        } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
-            onReferral(referral, datagram.sender(), reply);
-        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))
-                && !treeProtocol.legacy().intercepts(message, datagram)) {
-            treeProtocol.receive(message, datagram.sender(), reply);
-        }
-    }
-
-    /** Handles the response to a {@link TreeMessage.Seek} while the agent has no group. */
-    private void onReferral(TreeMessage.Referral referral, long from, Reply reply) {
-        if (startup != null) {
-            startup.onReferral();
-        }
-        if (!moves.finder().onReferral(referral, from, reply.to())) {
-            reject(from, TreeEvent.Reason.UNASKED);
-        }
-    }
-
-    private void reject(long from, TreeEvent.Reason reason) {
-        local.observe(new TreeEvent.Rejected(from, reason));
+    private TreeInbox inbox() {
+        return new TreeInbox(local, groups, moves, treeProtocol, startup);
     }
 
     @Override
@@ -365,24 +324,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
 
     @Override
     public boolean handlesJoin(Message.Join join, DatagramReader datagram, Reply reply) {
-        if (local.group() == 0) {
-            onJoinRequest(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
-            return true;
-        }
-        return hidesGroupFrom(datagram)
-                || (datagram.group() != local.group()
-                        && moves.finder().referIfFull(join.self().zone(), reply));
-    }
-
-    /** Returns whether to ignore a joining agent because this agent's resumed group may have been dissolved. */
-    private boolean hidesGroupFrom(DatagramReader datagram) {
-        return datagram.group() == 0 && startup != null && startup.hidesGroup();
-    }
-
-    private void onJoinRequest(Contact by, long group, Reply reply) {
-        if (startup != null) {
-            startup.onJoinRequest(by, group, reply);
-        }
+        return inbox().handlesJoin(join, datagram, reply);
     }
 
     @Override

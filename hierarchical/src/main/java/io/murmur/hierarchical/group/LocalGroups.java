@@ -7,7 +7,6 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.MissingGroup;
-import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
@@ -15,38 +14,22 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This agent's memberships by level, and its view of the tree. Level 0 is its group of agents. A group's leader is also
+ * This agent's memberships by level. Level 0 is its group of agents. A group's leader is also
  * a member of the parent unit, and so on up the tree.
  *
  * <p>Every change of membership goes through this class: {@link #enter} and {@link #join} are the only ways into a
  * level-0 group, and {@link #leave} is the only way out.
  */
-public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
-    private final AgentContext local;
-    private final HierarchySettings settings;
-    private final ElectionStore store;
-    private final ValueInterner interner;
+public final class LocalGroups extends TreeKnowledge {
     private final AddressBook addresses;
     private List<LocalGroup> memberships = List.of();
-    /** Null until the agent leaves or abandons a group. */
-    private @Nullable FormerGroups former;
-
     private @Nullable Absences absences;
     private @Nullable Seats seats;
-    private SwarmTerm swarmTerm;
-    /** Whether the agent has joined or resumed a group, and has not heard of the swarm's leader since. */
-    private boolean unconfirmed;
-
-    private KnownTree tree;
-    private final boolean preformed;
-
     /** The live members of the level-0 group, cached for the roster {@link #cachedRoster}. */
     private Ids liveMembers = Ids.NONE;
 
@@ -63,71 +46,14 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
             ElectionStore store,
             ValueInterner interner,
             KnownTree tree) {
-        this.local = local;
-        this.settings = settings;
-        this.store = store;
-        this.interner = interner;
-        this.tree = tree;
-        this.preformed = tree.unit(0) != null;
-        this.swarmTerm = preformed ? interner.intern(SwarmTerm.of(tree.chain().getLast())) : store.swarmTerm();
+        super(local, settings, store, interner, tree);
         this.addresses = new AddressBook(local, this);
-    }
-
-    public KnownTree tree() {
-        return tree;
-    }
-
-    @Override
-    public KnownTree get() {
-        return tree;
-    }
-
-    /** Returns whether the agent started in a preformed tree, whose agents all start together. */
-    public boolean isPreformed() {
-        return preformed;
-    }
-
-    /** Replaces the view of the tree, and records the units that the agent leaves. */
-    @SuppressWarnings("ReferenceEquality") // an unchanged tree is already interned
-    public void tree(KnownTree next) {
-        if (next != tree) {
-            rememberUnits(next);
-            tree = interner.intern(next);
-        }
-    }
-
-    private void rememberUnits(KnownTree next) {
-        for (int level = 1; level <= tree.top(); level++) {
-            Descriptor unit = tree.unit(level);
-            Descriptor now = next.unit(level);
-            if (unit != null && (now == null || now.group() != unit.group())) {
-                former().leaveUnit(unit);
-            }
-        }
-    }
-
-    /** Returns the last known nodes of this agent's former ancestor units. */
-    public List<Contact> formerNodes() {
-        return former == null ? List.of() : former.nodes();
-    }
-
-    @Override
-    public <T> T intern(T value) {
-        return interner.intern(value);
-    }
-
-    /** Records that members of a former group are unaccounted for. They may return. */
-    void markMissing(long group) {
-        former().markMissing(group, local.nowMillis());
     }
 
     /** Returns whether a lost group, or an unaccounted member of a former one, may still return. */
     public boolean hasMissing() {
         LostGroups losses = losses();
-        return (losses != null && !losses.lost().isEmpty())
-                || (former != null
-                        && former.hasMissing(
-                                local.nowMillis() - settings.formation().forgetMillis(), tree));
+        return (losses != null && !losses.lost().isEmpty()) || hasUnaccountedMembers();
     }
 
     /**
@@ -145,7 +71,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     private boolean knowsNoLoss() {
         return losses() == null
-                && tree.directories().stream().allMatch(each -> each.absent().isEmpty());
+                && tree().directories().stream().allMatch(each -> each.absent().isEmpty());
     }
 
     /** Returns the replica of the swarm's lost groups, or null if no group was ever lost. */
@@ -165,35 +91,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
             seats = new Seats(local, this, settings.formation());
         }
         return seats;
-    }
-
-    /** Returns the highest term of the swarm's leader that this agent has known; see {@link KnownTerm}. */
-    public SwarmTerm swarmTerm() {
-        return swarmTerm;
-    }
-
-    void swarmTerm(SwarmTerm term) {
-        if (!term.equals(swarmTerm)) {
-            swarmTerm = interner.intern(term);
-            store.swarmTerm(term);
-        }
-    }
-
-    void confirmSwarmTerm(SwarmTerm term) {
-        swarmTerm(term);
-        unconfirmed = false;
-    }
-
-    /** Returns whether there may be units above the agent's group that it has yet to learn of. */
-    public boolean mayBeDetached() {
-        return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
-    }
-
-    private FormerGroups former() {
-        if (former == null) {
-            former = new FormerGroups();
-        }
-        return former;
     }
 
     /** Returns the agent's membership at a level, or null. */
@@ -257,7 +154,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         }
         LocalGroup above = led == null ? null : at(led.level() + 1);
         boolean orphaned = above != null && above.isOrphaned(orphanNanos);
-        return led != null && (orphaned || tree.top() == led.level()) ? led : null;
+        return led != null && (orphaned || tree().top() == led.level()) ? led : null;
     }
 
     /**
@@ -276,7 +173,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     /** Enters a level-0 group with the current roster, knowing only the group's id. */
     public void join(long group, Configuration configuration) {
         tree(KnownTree.NONE.with(new Descriptor(group, 0, 0, 0, List.of())));
-        unconfirmed = configuration.members().size() == 0;
+        markUnconfirmed(configuration.members().size() == 0);
         enter(group, local.roster(), 0, configuration);
         local.observe(new TreeEvent.Regrouped(0, 0, group));
     }
@@ -303,7 +200,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     LocalGroup open(int level, long group, long replaced, Configuration configuration) {
         LocalGroup before = of(group);
         HardState kept = before != null ? before.election().hardState() : remembered(group);
-        HardState state = kept == null ? store.load(group, interner.intern(configuration)) : kept;
+        HardState state = kept == null ? store.load(group, intern(configuration)) : kept;
         return new LocalGroup(level, group, replaced, state, local, this, settings.election(), settings.priority());
     }
 
@@ -325,7 +222,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     /** Founds a unit above the highest group that the agent leads, with the agent as its only member. */
     public void foundAbove(Descriptor unit) {
-        tree(tree.upTo(unit.level() - 1).with(unit).with(Directory.empty(unit.group(), unit.level())));
+        tree(tree().upTo(unit.level() - 1).with(unit).with(Directory.empty(unit.group(), unit.level())));
         enterUnit(unit.level(), unit.group(), 0, Configuration.founding(Ids.of(local.id())));
         new KnownTerm(local, this).raise(memberships.get(unit.level()));
     }
@@ -333,7 +230,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     /** Leaves the units at {@code level} and above, and makes the group below them the top of the tree. */
     public void dropFrom(int level) {
         leaveUnits(level);
-        tree(tree.upTo(level - 1));
+        tree(tree().upTo(level - 1));
     }
 
     /** Immediately leaves the units at {@code level} and above, transferring leadership where it leads. */
@@ -379,22 +276,13 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
                         membership.election().leader());
     }
 
-    private @Nullable HardState remembered(long group) {
-        return former == null ? null : former.hardState(group);
-    }
-
     /** Returns the hard state of this agent's current and former elections, by group. */
     public Map<Long, HardState> hardStates() {
-        Map<Long, HardState> kept = former == null ? new LinkedHashMap<>() : former.hardState();
+        Map<Long, HardState> kept = formerHardStates();
         memberships.forEach(
                 membership -> kept.put(membership.group(), membership.election().hardState()));
         heldSeats().forEach(seat -> kept.put(seat.group(), seat.election().hardState()));
         return kept;
-    }
-
-    /** Returns whether an agent was the leader or a voter of one of this agent's former groups. */
-    public boolean wasVoterOrLeader(long group, long agent) {
-        return former != null && former.wasVoterOrLeader(group, agent);
     }
 
     /** Passes the observed membership to every election. */
@@ -411,7 +299,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         if (membership.level() > 0) {
             Ids holders = seatHolders(membership.group());
             members = GroupMembers.withSeats(
-                    members, membership, tree, holders, membership.isNewLeader(settings.formation()));
+                    members, membership, tree(), holders, membership.isNewLeader(settings.formation()));
         }
         if (members.size() > 0) {
             membership.election().members(local.nowNanos(), members);
@@ -423,10 +311,10 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         LocalGroup membership = at(level);
         return level == 0
                 ? liveMembers()
-                : interner.intern(GroupMembers.ofUnit(
+                : intern(GroupMembers.ofUnit(
                         level,
                         local.id(),
-                        tree,
+                        tree(),
                         membership,
                         membership != null && membership.isNewLeader(settings.formation())));
     }
@@ -435,7 +323,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     private Ids liveMembers() {
         Roster roster = local.roster();
         if (roster != cachedRoster) {
-            liveMembers = interner.intern(GroupMembers.ofGroup(roster));
+            liveMembers = intern(GroupMembers.ofGroup(roster));
             cachedRoster = roster;
         }
         return liveMembers;
@@ -443,7 +331,7 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     /** Returns the number of live members that this agent observes at a level. */
     public int size(int level) {
-        Directory directory = tree.directory(level);
+        Directory directory = tree().directory(level);
         return level == 0 ? local.roster().live() : directory == null ? 0 : directory.size();
     }
 
@@ -483,10 +371,6 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         if (seats != null) {
             seats.fire(level, token);
         }
-    }
-
-    public ElectionStore store() {
-        return store;
     }
 
     public AddressBook addresses() {

@@ -1,0 +1,85 @@
+package io.murmur.hierarchical.agent;
+
+import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.join.GroupMoves;
+import io.murmur.hierarchical.join.Startup;
+import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.wire.DecodeResult;
+import io.murmur.hierarchical.wire.ElectionReader;
+import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes election and tree messages, and routes them and join requests by how far the agent's startup has come.
+ * Created for one message, so an idle agent holds none.
+ */
+record TreeInbox(AgentContext local, LocalGroups groups, GroupMoves moves, TreeProtocol treeProtocol, @Nullable Startup startup) {
+    void onElectionMessage(Bytes body, long from) {
+        byte[] bytes = body.toArray();
+        switch (ElectionReader.read(bytes, 0, bytes.length)) {
+            case DecodeResult.Read(var message) -> {
+                if (!groups.receive(from, message)) {
+                    reject(from, TreeEvent.Reason.FOREIGN_GROUP);
+                }
+            }
+            case DecodeResult.Rejected _ -> reject(from, TreeEvent.Reason.MALFORMED);
+        }
+    }
+
+    void onTreeMessage(Bytes body, DatagramReader datagram, Reply reply) {
+        TreeMessage message = TreeCodec.read(body);
+        if (message == null) {
+            reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
+        } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {
+            onJoinRequest(seek.self(), datagram.group(), reply);
+        } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
+            onReferral(referral, datagram.sender(), reply);
+        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))
+                && !treeProtocol.legacy().intercepts(message, datagram)) {
+            treeProtocol.receive(message, datagram.sender(), reply);
+        }
+    }
+
+    /** Handles the response to a {@link TreeMessage.Seek} while the agent has no group. */
+    private void onReferral(TreeMessage.Referral referral, long from, Reply reply) {
+        if (startup != null) {
+            startup.onReferral();
+        }
+        if (!moves.finder().onReferral(referral, from, reply.to())) {
+            reject(from, TreeEvent.Reason.UNASKED);
+        }
+    }
+
+    /** Returns whether the request is dealt with, so that the group must not respond with its members. */
+    boolean handlesJoin(Message.Join join, DatagramReader datagram, Reply reply) {
+        if (local.group() == 0) {
+            onJoinRequest(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
+            return true;
+        }
+        return hidesGroupFrom(datagram)
+                || (datagram.group() != local.group()
+                        && moves.finder().referIfFull(join.self().zone(), reply));
+    }
+
+    /** Returns whether to ignore a joining agent because this agent's resumed group may have been dissolved. */
+    private boolean hidesGroupFrom(DatagramReader datagram) {
+        return datagram.group() == 0 && startup != null && startup.hidesGroup();
+    }
+
+    private void onJoinRequest(Contact by, long group, Reply reply) {
+        if (startup != null) {
+            startup.onJoinRequest(by, group, reply);
+        }
+    }
+
+    void reject(long from, TreeEvent.Reason reason) {
+        local.observe(new TreeEvent.Rejected(from, reason));
+    }
+}
