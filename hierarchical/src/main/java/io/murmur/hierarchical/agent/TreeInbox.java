@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * Decodes election and tree messages, and routes them and join requests by how far the agent's startup has come.
  * Created for one message, so an idle agent holds none.
  */
-record TreeInbox(AgentContext local, LocalGroups groups, GroupMoves moves, TreeProtocol treeProtocol, @Nullable Startup startup) {
+record TreeInbox(
+        AgentContext local,
+        LocalGroups groups,
+        GroupMoves moves,
+        TreeProtocol treeProtocol,
+        @Nullable Startup startup) {
     void onElectionMessage(Bytes body, long from) {
         byte[] bytes = body.toArray();
         switch (ElectionReader.read(bytes, 0, bytes.length)) {

@@ -31,7 +31,12 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     private KnownTree tree;
     private final boolean preformed;
 
-    TreeKnowledge(AgentContext local, HierarchySettings settings, ElectionStore store, ValueInterner interner, KnownTree tree) {
+    TreeKnowledge(
+            AgentContext local,
+            HierarchySettings settings,
+            ElectionStore store,
+            ValueInterner interner,
+            KnownTree tree) {
         this.local = local;
         this.settings = settings;
         this.store = store;
@@ -90,7 +95,8 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     }
 
     boolean hasUnaccountedMembers() {
-        return former != null && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
+        return former != null
+                && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
     }
 
     void markUnconfirmed(boolean value) {
@@ -126,7 +132,8 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         return former;
     }
 
-    @Nullable HardState remembered(long group) {
+    @Nullable
+    HardState remembered(long group) {
         return former == null ? null : former.hardState(group);
     }
 
