@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.report;
 
+import io.murmur.protocol.roster.Roster;
+
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.hierarchical.group.HierarchySettings;
@@ -206,8 +208,17 @@ public final class SwarmCount {
                 membership = groups.at(level)) {
             level++;
         }
-        return level == 0
-                ? null
-                : new Census(Math.max(level - 1, groups.tree().top()), level - 1, summaries.of(level - 1));
+                if (level == 0) {
+            return null;
+        }
+        Summary summary = summaries.of(level - 1);
+        return new Census(
+                Math.max(level - 1, groups.tree().top()), level - 1, summary.plusMissing(omitsAgents(summary) ? 1 : 0));
+    }
+
+    /** Returns whether this tree may be a part of a larger one, or of a swarm that is switching from flat. */
+    private boolean omitsAgents(Summary summary) {
+        Roster flat = local.flatRoster();
+        return groups.mayBeDetached() || (flat != null && flat.live() > summary.live());
     }
 }

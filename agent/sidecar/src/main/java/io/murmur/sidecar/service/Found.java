@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param ranks the matching instances, grouped by distance, nearest first
  * @param remoteTags the tags of those of their agents that are in other groups
  * @param total the number of matching instances in the swarm; null if only a gather could count them
- * @param conclusive whether an instance that is not listed is absent, lost, or omitted only for their number
+ * @param conclusive whether an instance that is not listed is absent, or omitted only for their number
  * @param wantsGather whether a gather would find more of the instances that were asked for
  * @param pending completes when the index has its first answer; null unless that is awaited
  */

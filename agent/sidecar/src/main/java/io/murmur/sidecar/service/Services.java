@@ -130,7 +130,7 @@ public final class Services implements Feature {
                 selection.remoteTags(),
                 omits && !search.where().isEmpty() ? null : Integer.valueOf(omits ? all : listed),
                 answer.coverage(node),
-                answer.isCurrent() && !status.coverage().changing(),
+                answer.isCurrent() && !status.coverage().partial(),
                 listed < search.limit() && (omits || refused) && !isCutOff(),
                 null);
     }
