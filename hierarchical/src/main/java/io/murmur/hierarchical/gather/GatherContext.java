@@ -53,7 +53,7 @@ public record GatherContext(
         } else {
             changing = young || directories.isFetching();
         }
-        return new Coverage(0, 0, groups.missing(level), 0, changing);
+        return new Coverage(0, 0, groups.missing(level), 0, changing || summaries.awaitsSibling(level));
     }
 
     /** Returns whether the agent knew its whole group from the start. */

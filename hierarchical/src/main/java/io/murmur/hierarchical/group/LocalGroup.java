@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.group;
 
+import io.murmur.hierarchical.tree.Directory;
+
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.ElectedTerm;
@@ -44,6 +46,8 @@ public final class LocalGroup implements ElectionHost {
     private final Election election;
     private final long replaced;
     private long enteredNanos;
+    /** The other half of the split that created this group, until the parent unit lists it; otherwise 0. */
+    private long sibling;
 
     private final AgentContext local;
     private final LocalGroups groups;
@@ -113,6 +117,25 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the dissolved group that this one succeeds, or 0. */
     public long replaced() {
         return replaced;
+    }
+
+    /** Records the other half of the split that created this group. */
+    public void setSibling(long other) {
+        sibling = other;
+    }
+
+    /**
+     * Returns whether the other half may still be electing its first leader. Until that reports, only this half knows
+     * that the parent's directory lacks a group.
+     *
+     * @param timeoutNanos after this time, the members of a leaderless half have joined other groups
+     */
+    public boolean awaitsSibling(long timeoutNanos) {
+        Directory parent = sibling == 0 ? null : groups.tree().directory(level + 1);
+        if (!isYoungerThan(timeoutNanos) || (parent != null && parent.find(sibling) != null)) {
+            sibling = 0;
+        }
+        return sibling != 0;
     }
 
     /** Adopts the outcome of the first election, as a member that entered long ago. */
@@ -281,7 +304,9 @@ public final class LocalGroup implements ElectionHost {
     @Override
     public void observe(ElectionEvent event) {
         if (event instanceof ElectionEvent.BecameLeader) {
-            wonNanos = local.nowNanos();
+                        wonNanos = local.nowNanos();
+        } else if (event instanceof ElectionEvent.SteppedDown) {
+            lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }
         local.observe(new TreeEvent.Elected(level, group, event));
     }

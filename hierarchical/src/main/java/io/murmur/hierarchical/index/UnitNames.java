@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.index;
 
+import io.murmur.hierarchical.group.FormationSettings;
+
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.query.GroupState;
 import io.murmur.hierarchical.gather.query.InstanceRow;
@@ -183,7 +185,10 @@ final class UnitNames {
             directory.absent().forEach(lost -> remotes.remove(lost.group()));
         }
         remotes.remove(own);
-        long vanishedNanos = context.agent().settings().formation().vanishedNanos();
-        remotes.values().removeIf(remote -> now - remote.listedNanos >= vanishedNanos);
+                // One half of a split group may be slow to elect its leader, and only the old list has its instances.
+        FormationSettings formation = context.agent().settings().formation();
+        boolean unlisted = context.agent().summaries().of(topic.level()).missing() > 0;
+        long keptNanos = unlisted ? formation.orphanNanos() : formation.vanishedNanos();
+        remotes.values().removeIf(remote -> now - remote.listedNanos >= keptNanos);
     }
 }

@@ -58,9 +58,15 @@ public final class Summaries {
         return new Summary(1, 0, 0, root, 1, load, local.nowMillis(), groups.hasMissing());
     }
 
+    /** Returns whether this agent's group at a level has split, and the other half is not listed yet. */
+    public boolean awaitsSibling(int level) {
+        LocalGroup membership = groups.at(level);
+        return membership != null && membership.awaitsSibling(settings.formation().orphanNanos());
+    }
+
     /** Returns the summary of all agents below the group that this agent leads at a level. */
     public Summary of(int level) {
-        Summary summary = level == 0 ? group() : unit(level);
+        Summary summary = (level == 0 ? group() : unit(level)).plusMissing(awaitsSibling(level) ? 1 : 0);
         LostGroups losses = groups.losses();
         if (losses == null || level != groups.tree().top()) {
             return summary;

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.reshape;
 
+import java.util.Objects;
+
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
@@ -120,6 +122,7 @@ public final class ReshapeOrders {
         } else {
             groups.enterUnit(level, founded, order.group(), initial);
         }
+        Objects.requireNonNull(groups.at(level)).setSibling(order.other().group());
         local.observe(new TreeEvent.Regrouped(level, order.group(), founded));
     }
 

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.gather;
 
+import java.util.function.IntPredicate;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -154,6 +156,22 @@ class GatherScenarioTest {
             tree.swarm.run(200 * Swarm.MILLI);
         }
         assertTrue(whole > 30, whole + " whole answers");
+    }
+
+        @Test
+    void noAnswerIsWholeWhileOneHalfOfASplitHasNoLeader() {
+        GrownTree tree = new GrownTree(4, 4, 1).settle();
+        long before = tree.swarm.group(0);
+        int leader = tree.agents(agent -> !tree.hierarchy(agent).led(tree.swarm.nowNanos()).isEmpty()).getFirst();
+        tree.swarm.join(leader);
+        assertTrue(tree.swarm.until(() -> tree.swarm.group(leader) != before, 5 * Swarm.SECOND));
+        IntPredicate withLeader = agent -> tree.swarm.agent(leader).roster().find(Swarm.member(agent).id()) != null;
+        List<Integer> half = tree.agents(withLeader);
+        tree.swarm.network().only((from, to) -> half.contains(from) && half.contains(to));
+        for (int second = 0; second < 8; second++) {
+            assertTrue(tree.gather(leader, EVERYBODY).partial(), second + " s");
+            tree.swarm.run(Swarm.SECOND);
+        }
     }
 
     @Test

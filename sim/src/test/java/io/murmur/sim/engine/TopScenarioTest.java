@@ -175,6 +175,20 @@ class TopScenarioTest {
         }
     }
 
+        @Test
+    void aLeaderThatIsCutOffWithItsGroupWaitsBeforeItGivesUpTheTop() {
+        try (SmallTree tree = tree(3)) {
+            tree.run(30);
+            SwarmTerm before = term(tree);
+            List<Integer> minority = members(tree, groupOf(tree, leader(tree)));
+            tree.cut(new Cut.Off(new ZoneRange(Collections.min(minority), Collections.max(minority) + 1)));
+            tree.run(3);
+            tree.afterEachRound(() -> assertTrue(Collections.disjoint(minority, tree.acting()), tree::describe));
+            tree.run(6);
+            assertEquals(before.generation(), term(tree).generation());
+        }
+    }
+
     @Test
     void theSurvivorOfAGroupWithoutAQuorumAccountsForItsDeadMembers() {
         try (SmallTree tree = tree(3)) {

@@ -110,7 +110,8 @@ public final class KeyRotation implements Feature {
         synchronized (keys) {
             requireKey(number);
             swarm.require(
-                    tally,
+                                        tally,
+                    /* despiteLostGroups= */ true,
                     held -> held.contains(number),
                     "these agents have not reported the key " + Keyring.formatId(number)
                             + ", and would be cut off: %s. Add it to their key files and run `murmur reload` there");
@@ -132,7 +133,8 @@ public final class KeyRotation implements Feature {
             List<Integer> numbers =
                     before.numbers().stream().filter(other -> other != number).toList();
             swarm.require(
-                    tally,
+                                        tally,
+                    /* despiteLostGroups= */ false,
                     held -> !numbers.isEmpty()
                             && !held.isEmpty()
                             && numbers.contains(held.getFirst())

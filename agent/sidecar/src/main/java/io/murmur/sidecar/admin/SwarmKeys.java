@@ -143,7 +143,7 @@ public final class SwarmKeys {
      *
      * @param why a format for the agents that do not
      */
-    void require(Tally tally, Predicate<List<Integer>> wanted, String why) throws OperationException {
+    void require(Tally tally, boolean despiteLostGroups, Predicate<List<Integer>> wanted, String why) throws OperationException {
         List<KeySet> others = tally.others(wanted);
         List<Holder> named = distinct(Stream.concat(
                 group().stream().filter(holder -> holder.member.status().live() && !wanted.test(holder.numbers)),
@@ -160,7 +160,7 @@ public final class SwarmKeys {
                     Reason.BUSY,
                     "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first");
         }
-        if (!coversAllButLostGroups(tally.coverage)) {
+        if (despiteLostGroups ? !coversAllButLostGroups(tally.coverage) : tally.coverage.partial()) {
             throw new OperationException(
                     Reason.BUSY,
                     "the keys of some agents are unknown, so the change might cut them off. The count is partial: "
@@ -168,7 +168,7 @@ public final class SwarmKeys {
         }
     }
 
-    /** A lost group blocks no step, as a dead member does not: the key may have to change because of that loss. */
+    /** A lost group must not block a change of the primary key, because that loss may be the reason for it. */
     private boolean coversAllButLostGroups(CoverageDocument coverage) {
         var tree = node.view().tree();
         return !coverage.partial()
@@ -178,9 +178,13 @@ public final class SwarmKeys {
     }
 
     private String remedy() {
-        return node.view().legacy().isEmpty()
+                var tree = node.view().tree();
+        if (!node.view().legacy().isEmpty()) {
+            return ". The swarm has agents of an older release: finish the upgrade first";
+        }
+        return tree == null || tree.lost().isEmpty()
                 ? ""
-                : ". The swarm has agents of an older release: finish the upgrade first";
+                : ". If a lost group is gone for good, forget it with `murmur forget --group`";
     }
 
     /** Waits until the keys of every live agent match, or until the timeout. */

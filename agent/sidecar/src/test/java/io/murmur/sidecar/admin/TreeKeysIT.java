@@ -116,7 +116,9 @@ class TreeKeysIT {
         assertTrue(String.valueOf(unknown.getMessage()).contains("partial"), unknown.getMessage());
 
         Eventually.until(() -> isAccepted(next));
-        assertTrue(tally().coverage().partial(), "lost groups, like dead members, block no step");
+        int old = keys.ring().keyIds().getLast();
+        OperationException lost = assertThrows(OperationException.class, () -> keys.remove(old));
+        assertEquals(Reason.BUSY, lost.reason(), "without the old key, a lost group could never return");
     }
 
     private boolean isAccepted(int key) {
