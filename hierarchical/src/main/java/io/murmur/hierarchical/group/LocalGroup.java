@@ -1,7 +1,5 @@
 package io.murmur.hierarchical.group;
 
-import io.murmur.hierarchical.tree.Directory;
-
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.ElectedTerm;
@@ -13,6 +11,7 @@ import io.murmur.hierarchical.election.ElectionState;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionWriter;
@@ -304,7 +303,7 @@ public final class LocalGroup implements ElectionHost {
     @Override
     public void observe(ElectionEvent event) {
         if (event instanceof ElectionEvent.BecameLeader) {
-                        wonNanos = local.nowNanos();
+            wonNanos = local.nowNanos();
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }

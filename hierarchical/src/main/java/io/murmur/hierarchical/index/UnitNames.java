@@ -1,10 +1,9 @@
 package io.murmur.hierarchical.index;
 
-import io.murmur.hierarchical.group.FormationSettings;
-
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.query.GroupState;
 import io.murmur.hierarchical.gather.query.InstanceRow;
+import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
@@ -185,7 +184,7 @@ final class UnitNames {
             directory.absent().forEach(lost -> remotes.remove(lost.group()));
         }
         remotes.remove(own);
-                // One half of a split group may be slow to elect its leader, and only the old list has its instances.
+        // One half of a split group may be slow to elect its leader, and only the old list has its instances.
         FormationSettings formation = context.agent().settings().formation();
         boolean unlisted = context.agent().summaries().of(topic.level()).missing() > 0;
         long keptNanos = unlisted ? formation.orphanNanos() : formation.vanishedNanos();

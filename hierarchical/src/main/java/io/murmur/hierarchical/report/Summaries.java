@@ -61,7 +61,8 @@ public final class Summaries {
     /** Returns whether this agent's group at a level has split, and the other half is not listed yet. */
     public boolean awaitsSibling(int level) {
         LocalGroup membership = groups.at(level);
-        return membership != null && membership.awaitsSibling(settings.formation().orphanNanos());
+        return membership != null
+                && membership.awaitsSibling(settings.formation().orphanNanos());
     }
 
     /** Returns the summary of all agents below the group that this agent leads at a level. */

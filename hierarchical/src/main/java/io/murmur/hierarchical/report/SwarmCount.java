@@ -1,7 +1,5 @@
 package io.murmur.hierarchical.report;
 
-import io.murmur.protocol.roster.Roster;
-
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.hierarchical.group.HierarchySettings;
@@ -17,6 +15,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.roster.Roster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -208,7 +207,7 @@ public final class SwarmCount {
                 membership = groups.at(level)) {
             level++;
         }
-                if (level == 0) {
+        if (level == 0) {
             return null;
         }
         Summary summary = summaries.of(level - 1);

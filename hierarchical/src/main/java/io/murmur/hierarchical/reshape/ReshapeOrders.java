@@ -1,7 +1,5 @@
 package io.murmur.hierarchical.reshape;
 
-import java.util.Objects;
-
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
@@ -21,6 +19,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Executes the split and merge orders that dissolve a group. An order is self-contained, and every agent that knows it

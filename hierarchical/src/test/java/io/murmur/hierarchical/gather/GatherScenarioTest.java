@@ -1,7 +1,5 @@
 package io.murmur.hierarchical.gather;
 
-import java.util.function.IntPredicate;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -158,14 +157,17 @@ class GatherScenarioTest {
         assertTrue(whole > 30, whole + " whole answers");
     }
 
-        @Test
+    @Test
     void noAnswerIsWholeWhileOneHalfOfASplitHasNoLeader() {
         GrownTree tree = new GrownTree(4, 4, 1).settle();
         long before = tree.swarm.group(0);
-        int leader = tree.agents(agent -> !tree.hierarchy(agent).led(tree.swarm.nowNanos()).isEmpty()).getFirst();
+        int leader = tree.agents(agent ->
+                        !tree.hierarchy(agent).led(tree.swarm.nowNanos()).isEmpty())
+                .getFirst();
         tree.swarm.join(leader);
         assertTrue(tree.swarm.until(() -> tree.swarm.group(leader) != before, 5 * Swarm.SECOND));
-        IntPredicate withLeader = agent -> tree.swarm.agent(leader).roster().find(Swarm.member(agent).id()) != null;
+        IntPredicate withLeader = agent ->
+                tree.swarm.agent(leader).roster().find(Swarm.member(agent).id()) != null;
         List<Integer> half = tree.agents(withLeader);
         tree.swarm.network().only((from, to) -> half.contains(from) && half.contains(to));
         for (int second = 0; second < 8; second++) {

@@ -175,7 +175,7 @@ class TopScenarioTest {
         }
     }
 
-        @Test
+    @Test
     void aLeaderThatIsCutOffWithItsGroupWaitsBeforeItGivesUpTheTop() {
         try (SmallTree tree = tree(3)) {
             tree.run(30);

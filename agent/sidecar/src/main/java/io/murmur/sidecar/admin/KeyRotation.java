@@ -110,7 +110,7 @@ public final class KeyRotation implements Feature {
         synchronized (keys) {
             requireKey(number);
             swarm.require(
-                                        tally,
+                    tally,
                     /* despiteLostGroups= */ true,
                     held -> held.contains(number),
                     "these agents have not reported the key " + Keyring.formatId(number)
@@ -133,7 +133,7 @@ public final class KeyRotation implements Feature {
             List<Integer> numbers =
                     before.numbers().stream().filter(other -> other != number).toList();
             swarm.require(
-                                        tally,
+                    tally,
                     /* despiteLostGroups= */ false,
                     held -> !numbers.isEmpty()
                             && !held.isEmpty()

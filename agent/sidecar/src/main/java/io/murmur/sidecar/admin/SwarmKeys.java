@@ -143,7 +143,8 @@ public final class SwarmKeys {
      *
      * @param why a format for the agents that do not
      */
-    void require(Tally tally, boolean despiteLostGroups, Predicate<List<Integer>> wanted, String why) throws OperationException {
+    void require(Tally tally, boolean despiteLostGroups, Predicate<List<Integer>> wanted, String why)
+            throws OperationException {
         List<KeySet> others = tally.others(wanted);
         List<Holder> named = distinct(Stream.concat(
                 group().stream().filter(holder -> holder.member.status().live() && !wanted.test(holder.numbers)),
@@ -178,7 +179,7 @@ public final class SwarmKeys {
     }
 
     private String remedy() {
-                var tree = node.view().tree();
+        var tree = node.view().tree();
         if (!node.view().legacy().isEmpty()) {
             return ". The swarm has agents of an older release: finish the upgrade first";
         }

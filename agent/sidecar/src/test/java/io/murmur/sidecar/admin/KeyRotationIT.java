@@ -179,7 +179,7 @@ class KeyRotationIT {
             assertTrue(String.valueOf(cut.getMessage()).contains("agent-1"), cut.getMessage());
             assertTrue(other.node().troubles().reason(Trouble.KEYRING).contains("cannot save"));
             Files.copy(swarm.file(0), swarm.file(1));
-                        var _ = other.operations().reload().run(); // the agent's own retry may have applied the file already
+            var _ = other.operations().reload().run(); // the agent's own retry may have applied the file already
             await(
                     "it has published the new key",
                     () -> holders(keys).getLast().numbers().contains(next));

@@ -199,7 +199,7 @@ class TreeServicesIT {
                     Objects.requireNonNull(awaitInstances(events, 0).coverage()).partial());
         }
         Eventually.until(() -> find("web").instances().size() == AGENTS - doomed.size() && targets("service=web") >= 0);
-                assertEquals(AGENTS, targets("service=web"));
+        assertEquals(AGENTS, targets("service=web"));
         try (DnsClient dns = new DnsClient(seeker())) {
             assertEquals(DnsClient.SERVFAIL, dns.query("late.service.murmur").code(), "a lost group may still have it");
         }
