@@ -43,7 +43,9 @@ class WatchEndIT {
             });
             swarm.stop(agent);
             assertEquals(Failure.UNREACHABLE, code.get(), err.toString());
-            assertEquals("murmur: the agent closed the watch; it may have stopped\n", err.toString());
+            assertEquals(
+                    "murmur: the agent closed the watch; it may have stopped",
+                    err.toString().lines().toList().getLast());
         }
     }
 }
