@@ -92,9 +92,22 @@ public final class Absences {
         return losses != null && losses.wasFoundSince(local.nowNanos() - settings.transitNanos());
     }
 
-    /** Records that a group of this agent was split or merged, or that its top unit was dropped. */
+    /** Records that a group or unit of this agent has ended, and leaves nothing to account for. */
     public void dissolved(long group) {
         witness().dissolved(group);
+    }
+
+    /**
+     * Records that a group or unit of this agent is about to be split or merged. A unit's groups are remembered, because
+     * some may never reach the unit that succeeds it.
+     */
+    public void reshaped(int level, long group) {
+        Directory directory = level == 0 ? null : groups.tree().directory(level);
+        if (directory != null && directory.unit() == group) {
+            witness().leftUnit(directory, true);
+        } else {
+            dissolved(group);
+        }
     }
 
     /** Records that this agent is about to leave its groups from a level upwards, which have no reachable leader. */
@@ -105,8 +118,8 @@ public final class Absences {
         }
         for (int at = Math.max(1, level); at <= groups.tree().top(); at++) {
             Directory directory = directoryOfChain(at);
-            if (directory != null) {
-                witness().leftUnit(directory);
+            if (directory != null && directory.size() > 0) { // empty if this agent never reached the unit
+                witness().leftUnit(directory, false);
             }
         }
     }

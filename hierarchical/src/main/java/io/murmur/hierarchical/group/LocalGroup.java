@@ -131,10 +131,22 @@ public final class LocalGroup implements ElectionHost {
      */
     public boolean awaitsSibling(long timeoutNanos) {
         Directory parent = sibling == 0 ? null : groups.tree().directory(level + 1);
-        if (!isYoungerThan(timeoutNanos) || (parent != null && parent.find(sibling) != null)) {
+        if (parent != null && parent.find(sibling) != null) {
             sibling = 0;
         }
-        return sibling != 0;
+        return sibling != 0 && isYoungerThan(timeoutNanos);
+    }
+
+    /**
+     * Ends the wait for the other half after the timeout, and returns true, once, if it is still not listed. A member
+     * that becomes leader much later cannot tell, because the other half may have been listed and dissolved since.
+     */
+    public boolean expireSibling(long timeoutNanos) {
+        if (awaitsSibling(timeoutNanos) || sibling == 0) {
+            return false;
+        }
+        sibling = 0;
+        return isYoungerThan(2 * timeoutNanos);
     }
 
     /** Adopts the outcome of the first election, as a member that entered long ago. */

@@ -16,8 +16,8 @@ import java.util.Map;
 
 /**
  * Accounts for lost groups that will never report again, because this agent was in them when they ended. A group that
- * was split or merged is found. A unit that was abandoned is replaced by its groups. A group that lost its quorum is
- * replaced by its unreachable members, which become dead members of this agent's present group.
+ * was split or merged is found. A unit that was split, merged or abandoned is replaced by its groups. A group that lost
+ * its quorum is replaced by its unreachable members, which become dead members of this agent's present group.
  */
 final class Witness {
     private static final int DEPARTURES_MAX = 16;
@@ -33,7 +33,12 @@ final class Witness {
 
     private record Dissolved() implements Departure {}
 
-    private record FromUnit(long atMillis, Directory groups) implements Departure {}
+    /**
+     * A departure from a unit.
+     *
+     * @param dissolved whether it was split or merged. An abandoned unit may have carried on without this agent
+     */
+    private record FromUnit(long atMillis, Directory groups, boolean dissolved) implements Departure {}
 
     /**
      * A departure from a leaderless group.
@@ -52,8 +57,8 @@ final class Witness {
         add(group, interner.intern(new Dissolved()));
     }
 
-    void leftUnit(Directory groups) {
-        add(groups.unit(), new FromUnit(local.nowMillis(), groups));
+    void leftUnit(Directory groups, boolean dissolved) {
+        add(groups.unit(), new FromUnit(local.nowMillis(), groups, dissolved));
     }
 
     /** Records the departure from the level-0 group. Must be called while the roster is still that group's. */
@@ -86,7 +91,7 @@ final class Witness {
         switch (departures.get(loss.group())) {
             case Dissolved _ -> losses.merge(loss.found());
             case FromUnit left
-            when loss.atMillis() <= left.atMillis + UNIT_SLACK_MILLIS -> {
+            when accountsFor(left, loss, slackMillis) -> {
                 replace(loss, left, losses);
                 losses.merge(loss.found());
             }
@@ -97,6 +102,15 @@ final class Witness {
             case null, default -> {}
         }
         return false;
+    }
+
+    /**
+     * A unit that falls silent long after this agent abandoned it was reporting meanwhile, with groups that this agent
+     * does not know. The slack is doubled because the parent may first have to elect a leader.
+     */
+    private static boolean accountsFor(FromUnit left, Loss loss, long slackMillis) {
+        long limitMillis = loss.state() == Loss.State.SILENT ? 2 * slackMillis : UNIT_SLACK_MILLIS;
+        return left.dissolved || loss.atMillis() <= left.atMillis + limitMillis;
     }
 
     /** The groups count as lost since this agent last knew of them, so that their own witnesses are in time. */

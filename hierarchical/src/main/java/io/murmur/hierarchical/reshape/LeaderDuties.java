@@ -12,6 +12,7 @@ import io.murmur.hierarchical.report.Summaries;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
+import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
@@ -61,6 +62,7 @@ public final class LeaderDuties {
         leaderDirectory.describe(membership);
         if (level > 0) {
             expireSilentGroups(level);
+            expireSibling(membership);
         }
         Descriptor above = groups.tree().unit(level + 1);
         LocalGroup up = groups.at(level + 1);
@@ -82,6 +84,21 @@ public final class LeaderDuties {
             local.observe(new TreeEvent.Vanished(level, group));
         }
         leaderDirectory.forgetMissing(level);
+    }
+
+    /**
+     * Records a split unit as lost if its other half has never reported, so that its members account for its groups.
+     * The parent cannot notice, because this half has replaced the unit in its directory. If the parent has changed
+     * since the split, the other half may be listed elsewhere.
+     */
+    private void expireSibling(LocalGroup half) {
+        if (!half.expireSibling(settings.formation().orphanNanos())) {
+            return;
+        }
+        Directory parent = groups.tree().directory(half.level() + 1);
+        if (parent != null && parent.find(half.group()) != null && orders.wasSplitIn(half.replaced(), parent.unit())) {
+            groups.absences().losses().record(new Loss(half.replaced(), Loss.State.SILENT, local.nowMillis(), null));
+        }
     }
 
     private void reshape(LocalGroup membership) {

@@ -104,7 +104,7 @@ public final class ReshapeOrders {
         long founded = order.half().group();
         Contact first = order.half().first();
         Directory directory = groups.tree().directory(level);
-        groups.absences().dissolved(order.group());
+        groups.absences().reshaped(level, order.group());
         groups.tree(groups.tree()
                 .with(new Descriptor(founded, level, 0, 0, order.half().nodes())));
         if (level > 0 && directory != null) {
@@ -169,7 +169,7 @@ public final class ReshapeOrders {
         Descriptor into = order.into();
         int level = into.level();
         Directory before = groups.tree().directory(level);
-        groups.absences().dissolved(order.group());
+        groups.absences().reshaped(level, order.group());
         if (level == 0) {
             moves.seek(into.nodes());
             return;
@@ -185,6 +185,12 @@ public final class ReshapeOrders {
     /** Returns whether a group is known to be dissolved. */
     public boolean isDissolved(long group) {
         return dissolved.contains(group);
+    }
+
+    /** Returns whether a group is known to have split into two groups of this unit. */
+    boolean wasSplitIn(long group, long unit) {
+        TreeMessage.Split order = dissolved.split(group);
+        return order != null && order.above().group() == unit;
     }
 
     /** Redirects an agent that uses the id of a dissolved group. Returns whether the group is dissolved. */

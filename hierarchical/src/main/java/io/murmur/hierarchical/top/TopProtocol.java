@@ -155,6 +155,8 @@ public final class TopProtocol {
         Descriptor group = report.self();
         if (group != null) {
             groups.absences().losses().markFound(group.group());
+        }
+        if (group != null && group.level() == 0) { // a unit's successor may have only some of its groups
             groups.absences().losses().markFound(report.replaced());
         }
         sync().sendToMember(report, from, reply);

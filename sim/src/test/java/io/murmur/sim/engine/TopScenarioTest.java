@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.ZoneRange;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -172,6 +175,49 @@ class TopScenarioTest {
             tree.heal();
             assertSoon(tree, 30, () -> tree.isOne() && tree.allKnowAsLost(Set.of()));
             assertTrue(terms.stream().allMatch(term(tree)::covers));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 22})
+    void noLeaderOverlooksAgentsThatAreCutOffRepeatedly(long seed) {
+        new RepeatedCuts(seed, EventSink.none()).run();
+    }
+
+    @Test
+    void theHalfOfASplitUnitThatIsCutOffBeforeItReportsIsLost() {
+        List<Integer> splitters = new ArrayList<>();
+        EventSink splits = (agent, now, event) -> {
+            if (event instanceof TreeEvent.Split split && split.level() == 1) {
+                splitters.add(agent);
+            }
+        };
+        try (SmallTree tree = new SmallTree(SEED, 30, 4, 2, splits)) {
+            for (int round = 0; splitters.isEmpty(); round++) {
+                if (round % 15 == 0) {
+                    tree.grow(1);
+                } else {
+                    tree.advance();
+                }
+            }
+            int splitter = splitters.getFirst();
+            Directory own =
+                    Objects.requireNonNull(tree.hierarchy(splitter).tree().directory(1));
+            Set<Long> others = new HashSet<>(tree.groups().keySet());
+            others.removeIf(group -> group == 0 || own.find(group) != null);
+            int border = others.stream()
+                    .flatMap(group -> members(tree, group).stream())
+                    .min(Integer::compare)
+                    .orElseThrow();
+            tree.cut(new Cut.Off(new ZoneRange(border, tree.swarm.capacity())));
+
+            assertSoon(tree, 15, () -> tree.lost(splitter).containsAll(others));
+            tree.afterEachRound(() -> assertTrue(tree.lost(splitter).containsAll(others), tree::describe));
+            tree.run(30);
+
+            tree.afterEachRound(() -> {});
+            tree.heal();
+            assertSoon(tree, 40, () -> tree.isOne() && tree.allKnowAsLost(Set.of()));
         }
     }
 
