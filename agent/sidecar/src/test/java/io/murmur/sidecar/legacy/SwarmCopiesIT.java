@@ -1,5 +1,7 @@
 package io.murmur.sidecar.legacy;
 
+import io.murmur.protocol.state.OwnedName;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** A tree with evidence of an old agent. The test writes that evidence, and reads what an old agent would. */
 @Timeout(90)
 class SwarmCopiesIT {
-    private static final byte[] MARKER = "\0\3murmur/old-release".getBytes(US_ASCII);
+    private static final byte[] MARKER = "murmur/old-release".getBytes(US_ASCII);
     private static final String WEB = FactNames.service("web", "web");
     private static final String SETTINGS = "{agent: {tags: {role: db}}, gossip: {driftMax: 1s}, tree: {report: 200ms}}";
 
@@ -66,8 +68,9 @@ class SwarmCopiesIT {
     }
 
     private void witness() {
+                byte[] key = OwnedName.of(List.of(reader.node().writer()), MARKER).key();
         reader.node()
-                .delete(MARKER, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                .delete(key, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                 .join();
     }
 
