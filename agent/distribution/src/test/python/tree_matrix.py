@@ -148,7 +148,8 @@ class TreeMatrix(WorkspaceTest):
                 if agent.number not in FOUNDERS:
                     swarm.stop(agent)
             self.assert_intact("shrunk")
-            equal(1, len(swarm.groups()))
+            # A merge that would cost the unit its quorum waits for up to a minute.
+            until(lambda: equal(1, len(swarm.groups())), 90)
         with self.cell("up again to 16"):
             seed = swarm.agents[0]
             for number in range(21, 34):

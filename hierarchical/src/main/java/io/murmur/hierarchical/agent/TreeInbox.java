@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.agent;
 
+import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.join.GroupMoves;
@@ -69,8 +70,18 @@ record TreeInbox(
             return true;
         }
         return hidesGroupFrom(datagram)
+                || yieldsTo(datagram.group())
                 || (datagram.group() != local.group()
                         && moves.finder().referIfFull(join.self().zone(), reply));
+    }
+
+    /**
+     * Returns whether to ignore a member of another group. Two leaderless groups would exchange their members for ever,
+     * and neither would regain a quorum, so only the one with the lower id admits the other's.
+     */
+    private boolean yieldsTo(long group) {
+        LocalGroup own = groups.at(0);
+        return group != 0 && own != null && !own.isLed() && Long.compareUnsigned(own.group(), group) > 0;
     }
 
     /** Returns whether to ignore a joining agent because this agent's resumed group may have been dissolved. */

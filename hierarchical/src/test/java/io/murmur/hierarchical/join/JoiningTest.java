@@ -56,6 +56,26 @@ class JoiningTest {
         assertEquals(Set.of(Swarm.address(UNIT_LEADER), Swarm.address(UNIT_MEMBER)), joinTargets(scene, 20));
     }
 
+    private static boolean admits(Scene scene, long group) {
+        Message join = new Message.Join(Swarm.member(Scene.OUTSIDER));
+        scene.rig.sent();
+        scene.rig.receive(
+                Scene.OUTSIDER, Datagram.from(id(Scene.OUTSIDER), join).withGroup(group, Scope.GROUP));
+        return classes(scene.rig.sentTo(Swarm.address(Scene.OUTSIDER))).contains(Message.Known.class);
+    }
+
+    @Test
+    void membersOfLeaderlessGroupsMoveInOneDirectionOnly() {
+        Scene leaderless = Scene.orphan(UNIT_LEADER);
+        assertEquals(
+                List.of(false, true, true, true),
+                List.of(
+                        admits(leaderless, GROUP - 1),
+                        admits(leaderless, GROUP + 1),
+                        admits(leaderless, 0),
+                        admits(Scene.follower(), GROUP - 1)));
+    }
+
     @Test
     void anOrphanContactsSeedsAndKnownNodes() {
         Set<Address> joinTargets =

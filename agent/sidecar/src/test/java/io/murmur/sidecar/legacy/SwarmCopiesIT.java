@@ -1,7 +1,5 @@
 package io.murmur.sidecar.legacy;
 
-import io.murmur.protocol.state.OwnedName;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.ServiceSpec;
 import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
@@ -68,7 +67,7 @@ class SwarmCopiesIT {
     }
 
     private void witness() {
-                byte[] key = OwnedName.of(List.of(reader.node().writer()), MARKER).key();
+        byte[] key = OwnedName.of(List.of(reader.node().writer()), MARKER).key();
         reader.node()
                 .delete(key, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                 .join();
