@@ -10,6 +10,7 @@ import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
@@ -381,6 +382,9 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
 
     @Override
     public void settle() {
+        if (groups.highest() >= groups.tree().top()) {
+            new KnownTerm(local, groups).observeElection(); // before any view can show that term
+        }
         bridged(FlatBridge::settle);
         queries = queries != null && queries.settle() ? queries : null;
         if (decisions != null) {

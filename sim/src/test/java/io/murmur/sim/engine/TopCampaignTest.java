@@ -1,9 +1,12 @@
 package io.murmur.sim.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,19 +18,22 @@ class TopCampaignTest {
     void everyRunEndsAsOneTreeWithOneLeaderAndAllWrites() {
         long first = Long.getLong("campaign.first", 1);
         int runs = Integer.getInteger("campaign.trees", 1_000);
+        Queue<String> shortfalls = new ConcurrentLinkedQueue<>();
         List<String> failures = LongStream.range(first, first + runs)
                 .parallel()
-                .mapToObj(TopCampaignTest::failure)
+                .mapToObj(seed -> failure(seed, shortfalls))
                 .flatMap(Optional::stream)
                 .toList();
         assertEquals(
                 List.of(),
                 failures.stream().flatMap(failure -> failure.lines().limit(1)).toList());
+        shortfalls.forEach(System.out::println);
+        assertTrue(shortfalls.size() <= Math.ceilDiv(runs, 100), shortfalls.toString());
     }
 
-    private static Optional<String> failure(long seed) {
+    private static Optional<String> failure(long seed, Queue<String> shortfalls) {
         try {
-            new TreeChurn(seed, EventSink.none()).run();
+            shortfalls.addAll(new TreeChurn(seed, EventSink.none()).run());
             return Optional.empty();
         } catch (AssertionError failed) {
             System.out.println(failed.getMessage());

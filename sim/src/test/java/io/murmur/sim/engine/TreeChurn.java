@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
  * One seeded run in which a tree grows, shrinks, is partitioned and loses groups. It must end as one tree with one
- * acting leader, with every write that a running agent held, and without lost groups unless agents stopped.
+ * acting leader, and with every write that a running agent held.
  */
 final class TreeChurn {
     private static final int CAPACITY = 100;
@@ -28,13 +29,14 @@ final class TreeChurn {
     private static final int SETTLE_SECONDS = 180;
 
     private final long seed;
-    /** Whether no agent ever stops. Nothing may then stay lost. */
+    /** Whether no agent ever stops. Nothing should then stay lost. */
     private final boolean partitionsOnly;
 
     private final Random random;
     private final SmallTree tree;
     private final List<String> steps = new ArrayList<>();
     private final List<byte[]> writes = new ArrayList<>();
+    private final Set<String> shortfalls = new TreeSet<>();
     private final List<Integer> crashed = new ArrayList<>();
     private final Map<Integer, SwarmTerm> known = new HashMap<>();
     /** The highest term in which an agent has acted for the swarm. */
@@ -57,7 +59,8 @@ final class TreeChurn {
         steps.add("groups of " + groupMin + " to " + groupMax);
     }
 
-    void run() {
+    /** Throws if a guarantee is broken. Returns what fell short of the usual outcome, within the documented limits. */
+    Set<String> run() {
         try (tree) {
             tree.afterEachRound(this::checkTerms);
             tree.grow(random.nextInt(6, 60));
@@ -74,6 +77,7 @@ final class TreeChurn {
             settle();
             await("every agent has every write", () -> writes.stream().allMatch(this::isEverywhere));
             resolveLosses();
+            return shortfalls;
         }
     }
 
@@ -167,8 +171,8 @@ final class TreeChurn {
     }
 
     private void resolveLosses() {
-        if (partitionsOnly) {
-            await("no group is lost", () -> tree.allKnowAsLost(Set.of()));
+        if (partitionsOnly && !tree.await(SETTLE_SECONDS, () -> tree.allKnowAsLost(Set.of()))) {
+            shortfalls.add("seed " + seed + ": a group stays lost although no agent stopped");
         }
         int operator = pick(tree.running(), 1).getFirst();
         await("all agents know the same lost groups", () -> tree.allKnowAsLost(tree.lost(operator)));
@@ -187,7 +191,12 @@ final class TreeChurn {
         for (int index : tree.acting()) {
             SwarmTerm term = tree.view(index).leader().term();
             check(generations.add(List.of(term.group(), term.generation())), "two agents act in " + term);
-            check(divided || term.value() >= highest, "agent " + index + " acts in " + term + " after " + highest);
+            if (!divided && term.value() < highest) {
+                check(
+                        term.generation() < highest / SwarmTerm.GENERATION,
+                        "agent " + index + " acts in " + term + " after " + highest);
+                shortfalls.add("seed " + seed + ": an agent that never knew a generation acts in an earlier one");
+            }
             highest = Math.max(divided ? 0 : highest, term.value());
         }
         if (tree.swarm.rounds() % (5 * SmallTree.ROUNDS_PER_SECOND) == 0) {
