@@ -212,7 +212,7 @@ class Swarm:
         until(settled, seconds)
 
     def grow(self) -> None:
-        """Starts 16 agents in 5 groups. An agent joins the group of its seed (see `near`), and a fifth member splits it."""
+        """Starts 16 agents in 5 groups. Each joins the group of its seed (see `near`), and a fifth member splits it."""
         first = self.add(1, None)
         for number in range(2, 6):
             self.add(number, first)
