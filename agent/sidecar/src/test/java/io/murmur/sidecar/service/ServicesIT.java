@@ -198,11 +198,22 @@ class ServicesIT extends InBothTopologies {
     void prometheusGetsTargets() throws Exception {
         Requests ada = join("", "rack: r7, a.b: of the agent");
         register(ada, "web", "{\"port\":81,\"tags\":{\"a.b\":\"c\"}}");
-        String targets = ada.get("/v1/targets?service=web").body();
+        String targets = targets(ada, "?service=web");
         assertTrue(targets.contains("\"__meta_murmur_tag_rack\":\"r7\""), targets);
         assertTrue(targets.startsWith("[{\"targets\":[\"127.0.0.1:81\"],\"labels\":{"), targets);
         assertTrue(targets.contains("\"__meta_murmur_tag_a_b\":\"c\""), targets);
-        assertEquals("[]", ada.get("/v1/targets").body());
+                assertEquals("[]", targets(ada, ""));
+    }
+
+    /** Retries as Prometheus does, because an agent that has just joined a tree may not reach the top yet. */
+    private static String targets(Requests agent, String query) throws Exception {
+        String[] body = new String[1];
+        Eventually.until(() -> {
+            var response = agent.get("/v1/targets" + query);
+            body[0] = response.body();
+            return response.statusCode() != 503;
+        });
+        return body[0];
     }
 
     @Test

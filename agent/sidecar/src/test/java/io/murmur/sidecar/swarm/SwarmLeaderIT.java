@@ -95,9 +95,11 @@ class SwarmLeaderIT {
         Sidecar leader = awaitLeader();
         LeaderDocument before = top(leader);
         assertNotNull(before.leaseEndsMillis());
-        Sidecar other = swarm.agents().stream()
-                .filter(agent -> agent != leader)
-                .toList()
+                // The leader's own group may lose its quorum with it, and would then hear nothing from the top.
+        Sidecar other = swarm.groups().stream()
+                .filter(group -> !group.contains(leader))
+                .findFirst()
+                .orElseThrow()
                 .getLast();
         Requests.assertProblem(400, Requests.to(other).get("/v1/leader?level=middle"));
         try (Events events = Requests.to(other).events("/v1/leader/watch?level=top", null)) {
