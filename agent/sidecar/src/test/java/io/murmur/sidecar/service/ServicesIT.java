@@ -202,7 +202,7 @@ class ServicesIT extends InBothTopologies {
         assertTrue(targets.contains("\"__meta_murmur_tag_rack\":\"r7\""), targets);
         assertTrue(targets.startsWith("[{\"targets\":[\"127.0.0.1:81\"],\"labels\":{"), targets);
         assertTrue(targets.contains("\"__meta_murmur_tag_a_b\":\"c\""), targets);
-                assertEquals("[]", targets(ada, ""));
+        assertEquals("[]", targets(ada, ""));
     }
 
     /** Retries as Prometheus does, because an agent that has just joined a tree may not reach the top yet. */

@@ -95,7 +95,7 @@ class SwarmLeaderIT {
         Sidecar leader = awaitLeader();
         LeaderDocument before = top(leader);
         assertNotNull(before.leaseEndsMillis());
-                // The leader's own group may lose its quorum with it, and would then hear nothing from the top.
+        // The leader's own group may lose its quorum with it, and would then hear nothing from the top.
         Sidecar other = swarm.groups().stream()
                 .filter(group -> !group.contains(leader))
                 .findFirst()
