@@ -139,7 +139,7 @@ public final class LocalGroup implements ElectionHost {
 
     /**
      * Ends the wait for the other half after the timeout, and returns true, once, if it is still not listed. A member
-     * that becomes leader much later cannot tell, because the other half may have been listed and dissolved since.
+     * that becomes leader much later cannot know, because the other half may have been listed and dissolved since.
      */
     public boolean expireSibling(long timeoutNanos) {
         if (awaitsSibling(timeoutNanos) || sibling == 0) {

@@ -3,8 +3,8 @@
  * the directories in {@link io.murmur.hierarchical.tree.Job}s that any receiver can continue. Start with
  * {@link io.murmur.hierarchical.spread.TreeDissemination}. {@link io.murmur.hierarchical.spread.Multicast} runs the
  * jobs within a {@link io.murmur.hierarchical.spread.Budget}, and {@link io.murmur.hierarchical.spread.Announcements}
- * reach the members that it missed. {@link io.murmur.hierarchical.spread.UpdateRate} tells both when to batch, and
- * writers when to wait.
+ * reach the members that it missed. {@link io.murmur.hierarchical.spread.UpdateRate} decides when both batch, and
+ * when writes are rejected.
  */
 @NullMarked
 package io.murmur.hierarchical.spread;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A tree of real agents takes a burst of writes. It delivers all that it accepts, and tells writers when to wait. */
+/** A tree of real agents takes a burst of writes. It delivers all that it accepts, and applies back-pressure. */
 @Timeout(120)
 class WriteBurstIT {
     private static final int AGENTS = 9;
