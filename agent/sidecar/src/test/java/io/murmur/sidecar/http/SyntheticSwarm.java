@@ -157,9 +157,12 @@ final class SyntheticSwarm implements AutoCloseable {
         feed.viewPublished();
     }
 
-    /** Suspects a live member, or has a suspect one refute the suspicion. */
+    /** Suspects a live member, or has a suspect one refute the suspicion. A killed member stays dead. */
     private void toggleSuspicion(int number) {
         Member member = members.get(number);
+        if (member.status() == Status.DEAD) {
+            return;
+        }
         boolean live = member.status() == Status.ALIVE;
         if (live) {
             suspects.add(number);

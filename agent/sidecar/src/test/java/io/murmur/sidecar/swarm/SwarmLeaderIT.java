@@ -28,7 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,8 @@ class SwarmLeaderIT {
     private static final String TOP = "/v1/leader?level=top";
 
     private final TestSwarm swarm = new TestSwarm();
-    private final AtomicInteger votersAtTop = new AtomicInteger();
+    /** The agents that know the top as a unit of three voters. */
+    private final Set<Integer> votersAtTop = ConcurrentHashMap.newKeySet();
 
     @AfterEach
     void stop() {
@@ -55,7 +56,7 @@ class SwarmLeaderIT {
         return Objects.requireNonNull(top(agent).lostGroups());
     }
 
-    /** Waits until one agent acts, has a third voter, and is named by all. */
+    /** Waits until one agent acts and is named by all, and the other two voters could replace it. */
     private Sidecar awaitLeader() throws Exception {
         List<Sidecar> acting = new ArrayList<>();
         Eventually.until(() -> {
@@ -68,29 +69,33 @@ class SwarmLeaderIT {
                     acting.add(agent);
                 }
             }
-            return acting.size() == 1 && named.size() == 1 && votersAtTop.get() == 3;
+            return acting.size() == 1 && named.size() == 1 && votersAtTop.size() >= 3;
         });
         return acting.getFirst();
     }
 
-    private void start(String yaml) {
-        Observer voters = new Observer() {
+    private Observer voter(int number) {
+        return new Observer() {
             @Override
             public void event(Event event) {
                 if (event instanceof TreeEvent.Elected(int level, long _, ElectionEvent.Configured(var configuration))
-                        && level == 1) {
-                    votersAtTop.set(configuration.members().size());
+                        && level == 1
+                        && configuration.members().size() == 3) {
+                    votersAtTop.add(number);
                 }
             }
         };
+    }
+
+    private void start(String yaml) {
         for (int i = 0; i < 6; i++) {
-            swarm.start(swarm.config(TestSwarm.TREE, yaml), voters);
+            swarm.start(swarm.config(TestSwarm.TREE, yaml), voter(i));
         }
         swarm.awaitTree();
     }
 
     @Test
-    void aWatchReportsTheNextLeaderInAHigherTermOfTheSameGeneration() throws Exception {
+    void aWatchReportsTheNextLeaderInAHigherTerm() throws Exception {
         start("{}");
         Sidecar leader = awaitLeader();
         LeaderDocument before = top(leader);
@@ -112,7 +117,8 @@ class SwarmLeaderIT {
                 now = Json.read(events.next().data(), LeaderDocument.class);
             }
             assertTrue(now.term() > before.term());
-            assertEquals(before.generation(), now.generation());
+            // A stalled machine may begin a generation. TopScenarioTest shows that a failover alone does not.
+            assertTrue(Objects.requireNonNull(now.token()) > Objects.requireNonNull(before.token()));
             assertNotEquals(
                     Objects.requireNonNull(before.leader()).id(), now.leader().id());
         }
