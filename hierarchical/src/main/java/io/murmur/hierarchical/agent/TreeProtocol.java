@@ -16,6 +16,7 @@ import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.reshape.ReshapeOrders;
 import io.murmur.hierarchical.reshape.SenderChecks;
 import io.murmur.hierarchical.reshape.TreeMerge;
+import io.murmur.hierarchical.top.SeedHints;
 import io.murmur.hierarchical.top.TopProtocol;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Directory;
@@ -89,6 +90,8 @@ final class TreeProtocol {
         moves.tick();
         if (groups.top(settings.formation().orphanNanos()) != null) {
             merge().tick(moves.seeds());
+        } else {
+            SeedHints.tick(local, groups.tree(), reports.reach(), moves.seeds(), settings.formation());
         }
         groups.updateMembers();
         summaries.tick();
@@ -264,9 +267,9 @@ final class TreeProtocol {
         return top;
     }
 
-    /** Handles a message about lost groups, seats or the swarm's term. */
+    /** Handles a message about lost groups, seats, seeds or the swarm's term. */
     void onTopMessage(Bytes body, DatagramReader datagram, Reply reply) {
-        accepts(top().receive(body, datagram, reply), datagram.sender());
+        accepts(top().receive(body, datagram, reply, merge), datagram.sender());
     }
 
     private TreeMerge merge() {

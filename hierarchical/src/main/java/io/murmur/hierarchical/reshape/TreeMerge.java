@@ -45,6 +45,8 @@ public final class TreeMerge {
     private List<Address> lostNodes = List.of();
 
     private List<Address> seeds;
+    /** The follower's seed that this interval's extra discovery message went to, or null. */
+    private @Nullable Address hinted;
 
     /**
      * Creates the component for one agent.
@@ -70,6 +72,7 @@ public final class TreeMerge {
     /** Updates the seeds, and sends discovery messages if this agent leads a separate tree. */
     public void tick(List<Address> currentSeeds) {
         seeds = currentSeeds;
+        hinted = null;
         LocalGroup top = top();
         if (top == null || !top.acts()) {
             return;
@@ -84,6 +87,15 @@ public final class TreeMerge {
             if (to != null) {
                 local.send(to, TreeCodec.wrap(discovery(false)));
             }
+        }
+    }
+
+    /** Sends a discovery message to a follower's seed, at most once per interval. */
+    public void onSeedHint(Address seed) {
+        LocalGroup top = top();
+        if (hinted == null && top != null && top.acts()) {
+            hinted = seed;
+            local.send(seed, TreeCodec.wrap(discovery(false)));
         }
     }
 
@@ -238,7 +250,7 @@ public final class TreeMerge {
     }
 
     private boolean isDiscoveryTarget(Address address) {
-        return lostNodes.contains(address) || missed().contains(address);
+        return address.equals(hinted) || lostNodes.contains(address) || missed().contains(address);
     }
 
     private void reconcile(LocalGroup top, Descriptor mine, TreeMessage.Discovery discovery) {

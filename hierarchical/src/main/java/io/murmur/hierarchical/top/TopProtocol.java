@@ -8,6 +8,7 @@ import io.murmur.hierarchical.group.LostGroups;
 import io.murmur.hierarchical.group.Seats;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.report.Summaries;
+import io.murmur.hierarchical.reshape.TreeMerge;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
@@ -19,6 +20,7 @@ import io.murmur.hierarchical.wire.TopMessage;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
@@ -162,14 +164,25 @@ public final class TopProtocol {
         sync().sendToMember(report, from, reply);
     }
 
-    /** Handles a message. Returns why it is rejected, or null. */
-    public TreeEvent.@Nullable Reason receive(Bytes body, DatagramReader datagram, Reply reply) {
+    /**
+     * Handles a message. Returns why it is rejected, or null.
+     *
+     * @param search the search for other trees; null unless this agent has led a tree
+     */
+    public TreeEvent.@Nullable Reason receive(
+            Bytes body, DatagramReader datagram, Reply reply, @Nullable TreeMerge search) {
         long from = datagram.sender();
         return switch (TopCodec.read(body)) {
             case null -> TreeEvent.Reason.MALFORMED;
             case TopMessage.Farewell(long group) -> onFarewell(group, datagram);
             case TopMessage.SeatResponse response -> onSeatResponse(response, from);
             case TopMessage.LossesAck ack -> sync != null && sync.receive(ack, from) ? null : TreeEvent.Reason.UNASKED;
+            case TopMessage.SeedHint(Address seed) -> {
+                if (search != null) {
+                    search.onSeedHint(seed);
+                }
+                yield null;
+            }
             case TopMessage _ when !isNeighbour(from) -> TreeEvent.Reason.STRANGER;
             case TopMessage.Losses page -> {
                 sync().receive(page, from, reply);

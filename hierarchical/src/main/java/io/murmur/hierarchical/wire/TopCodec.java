@@ -3,6 +3,7 @@ package io.murmur.hierarchical.wire;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
@@ -19,9 +20,10 @@ public final class TopCodec {
     private static final int SEAT_OFFER = 4;
     private static final int SEAT_RESPONSE = 5;
     private static final int TERM_FLOOR = 6;
+    private static final int SEED_HINT = 7;
 
     /** Enough for any message without its records. */
-    private static final int FIXED_BYTES_MAX = 2 + 2 * Long.BYTES;
+    private static final int FIXED_BYTES_MAX = 2 + TreeParts.CONTACT_BYTES_MAX;
 
     private static final int LOSS_BYTES_MAX = 2 * Long.BYTES + 2 + TreeParts.CONTACT_BYTES_MAX;
 
@@ -48,6 +50,7 @@ public final class TopCodec {
                 TreeParts.flag(to.put((byte) SEAT_RESPONSE).putLong(unit), accepted);
             case TopMessage.TermFloor(SwarmTerm term) ->
                 to.put((byte) TERM_FLOOR).putLong(term.group()).putLong(term.value());
+            case TopMessage.SeedHint(Address seed) -> TreeParts.address(to.put((byte) SEED_HINT), seed);
         }
         return Bytes.of(Arrays.copyOf(to.array(), to.position()));
     }
@@ -87,6 +90,7 @@ public final class TopCodec {
             case SEAT_OFFER -> new TopMessage.SeatOffer(TreeParts.level(from), from.u64());
             case SEAT_RESPONSE -> new TopMessage.SeatResponse(from.u64(), TreeParts.flag(from));
             case TERM_FLOOR -> readFloor(from);
+            case SEED_HINT -> new TopMessage.SeedHint(TreeParts.readAddress(from));
             default -> null;
         };
     }

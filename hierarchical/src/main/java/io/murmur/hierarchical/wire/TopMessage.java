@@ -2,9 +2,10 @@ package io.murmur.hierarchical.wire;
 
 import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.roster.Address;
 import java.util.List;
 
-/** The messages about lost groups, seats and the swarm's term. */
+/** The messages about lost groups, seats, seeds and the swarm's term. */
 public sealed interface TopMessage {
     /** The maximum number of records in a {@link Losses}. */
     int LOSSES_MAX = 24;
@@ -34,4 +35,7 @@ public sealed interface TopMessage {
 
     /** A term that the sender has known, and that the swarm's leader does not cover. */
     record TermFloor(SwarmTerm term) implements TopMessage {}
+
+    /** One of the sender's seeds, at which the leader of its tree may find another tree. */
+    record SeedHint(Address seed) implements TopMessage {}
 }

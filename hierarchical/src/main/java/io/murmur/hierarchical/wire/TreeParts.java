@@ -150,7 +150,7 @@ final class TreeParts {
         return new Contact(from.u64(), readAddress(from));
     }
 
-    private static Address readAddress(RecordReader from) {
+    static Address readAddress(RecordReader from) {
         int length = from.u8();
         if (length == IPV4) {
             return new Address(0, (MAPPED << Integer.SIZE) | Integer.toUnsignedLong(from.u32()), from.u16());

@@ -28,7 +28,8 @@ class TopCodecTest {
                 new TopMessage.Farewell(-3),
                 new TopMessage.SeatOffer(2, 4),
                 new TopMessage.SeatResponse(4, true),
-                new TopMessage.TermFloor(new SwarmTerm(4, SwarmTerm.GENERATION + 1)));
+                new TopMessage.TermFloor(new SwarmTerm(4, SwarmTerm.GENERATION + 1)),
+                new TopMessage.SeedHint(new Address(1, 2, 7946)));
     }
 
     @Test

@@ -3,13 +3,16 @@ package io.murmur.sidecar.node;
 import io.murmur.hierarchical.agent.LegacyAware;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.Contact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
@@ -40,6 +43,8 @@ public record View(
         ExpiryIndex ends,
         @Nullable TreeView tree,
         List<LegacyEvidence> legacy) {
+    private static final int CONTACTS_MAX = 3;
+
     static View of(Agent agent, @Nullable TreeView tree) {
         return new View(
                 agent.state(),
@@ -64,7 +69,23 @@ public record View(
 
     /** Returns the part that is persisted for the next run. */
     SavedState savedState() {
-        return new SavedState(state, home, roster, dead, lastVersion);
+        return new SavedState(state, home, roster, contacts(), dead, lastVersion);
+    }
+
+    /** Returns the first nodes of the highest units, through which the groups find each other after all restart. */
+    private List<Address> contacts() {
+        return tree == null
+                ? List.of()
+                : tree.tree().chain().reversed().stream()
+                        .flatMap(unit -> unit.nodes().stream())
+                        .filter(node -> {
+                            Member peer = roster.find(node.id());
+                            return peer == null || peer.status() == Status.LEFT;
+                        })
+                        .map(Contact::address)
+                        .distinct()
+                        .limit(CONTACTS_MAX)
+                        .toList();
     }
 
     /** Returns the state from which the agent {@code self} can restart within this process. */

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.store;
 
 import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import java.util.List;
@@ -11,7 +12,9 @@ import java.util.List;
  * @param state the replicated entries
  * @param home the entries of scope {@code agent}, which are not replicated
  * @param roster the members that it knows
+ * @param contacts the addresses of a few agents of other groups, in a tree
  * @param dead the dead members that it still waits for
  * @param lastVersion the highest version that it has issued or seen
  */
-public record SavedState(State state, State home, Roster roster, List<Departure> dead, long lastVersion) {}
+public record SavedState(
+        State state, State home, Roster roster, List<Address> contacts, List<Departure> dead, long lastVersion) {}

@@ -60,6 +60,7 @@ final class StoreFile {
     private @Nullable State home;
     private @Nullable Roster roster;
     private Set<Address> savedPeers = Set.of();
+    private List<Address> contacts = List.of();
     private boolean decisionsWritten;
 
     /** Opens a file, which may be empty. */
@@ -158,8 +159,9 @@ final class StoreFile {
         write(home, held.home(), homeEntries);
         state = held.state();
         home = held.home();
-        if (held.roster() != roster) {
+        if (held.roster() != roster || !held.contacts().equals(contacts)) {
             roster = held.roster();
+            contacts = held.contacts();
             write(held.roster(), self);
             write(DepartureCodec.bytes(held.dead()), dead);
         }
@@ -214,7 +216,7 @@ final class StoreFile {
     }
 
     /**
-     * Writes the addresses of live peers. If there are none, the saved ones stay, except for members that have left.
+     * Writes the addresses of live peers and contacts. Without a live peer, the saved ones stay, except for members that have left.
      */
     private void write(Roster known, long self) {
         Set<Address> live = new LinkedHashSet<>();
@@ -224,6 +226,9 @@ final class StoreFile {
             }
             return live.size() >= PEERS_MAX;
         });
+        if (!live.isEmpty()) {
+            live.addAll(contacts);
+        }
         if (!live.isEmpty() && !live.equals(savedPeers)) {
             savedPeers = live;
             Set<Address> gone = new HashSet<>(peers());
