@@ -21,7 +21,6 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
-import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
@@ -253,7 +252,7 @@ public final class GroupMoves {
         announceDeparture();
         groups.leave();
         groups.join(datagram.group(), Configuration.NONE);
-        local.state(local.state().carried(Scope.GROUP));
+        local.state(local.state().carried());
         local.claim(local.self());
         return true;
     }

@@ -165,7 +165,7 @@ public final class Agent {
             local.changeGroup(group, local.roster());
         }
         if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
-            local.state(local.state().carried(Scope.GROUP));
+            local.state(local.state().carried());
         }
         local.claim(local.self());
     }

@@ -253,18 +253,11 @@ public final class State {
     }
 
     /**
-     * Returns the state that an agent brings to another group: entries whose scope is at least {@code reach}, and no
-     * watermark. A watermark covers all of a group's entries, so an agent that has never seen them must not cause
-     * others to discard them.
-     *
-     * @param reach {@link Scope#SWARM} when moving between groups, {@link Scope#GROUP} if the agent had no group
+     * Returns the state that an agent brings to another group: its entries, and no watermark. A watermark covers all of
+     * a group's entries, so an agent that has never seen them must not cause others to discard them.
      */
-    public State carried(Scope reach) {
-        List<Hash> left = new ArrayList<>();
-        if (reach == Scope.SWARM) {
-            forEach(Scope.GROUP, entry -> left.add(entry.key()));
-        }
-        return left.isEmpty() && watermark == Version.NEVER ? this : without(left, Version.NEVER);
+    public State carried() {
+        return watermark == Version.NEVER ? this : without(List.of(), Version.NEVER);
     }
 
     /** Removes entries without leaving tombstones. Safe only for entries that no other agent can have accepted. */

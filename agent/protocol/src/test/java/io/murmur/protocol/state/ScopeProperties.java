@@ -103,20 +103,18 @@ class ScopeProperties {
             List<Entry> delta = last.since(before.root(Scope.SWARM, hasher), Scope.SWARM, hasher);
             if (delta != null) {
                 assertTrue(delta.stream().allMatch(entry -> entry.scope() == Scope.SWARM));
-                State elsewhere = before.carried(Scope.SWARM).apply(delta);
+                State elsewhere = before.apply(delta);
                 assertEquals(last.root(Scope.SWARM, hasher), elsewhere.root(Scope.SWARM, hasher));
             }
         }
     }
 
     @Property
-    void onlySwarmEntriesAndNoWatermarkAreCarriedToAnotherGroup(@ForAll("states") State state) {
-        State carried = state.carried(Scope.SWARM);
-        assertEquals(of(Scope.SWARM, state), Samples.entriesOf(carried));
+    void allEntriesAndNoWatermarkAreCarriedToAnotherGroup(@ForAll("states") State state) {
+        State carried = state.carried();
+        assertEquals(Samples.entriesOf(state), Samples.entriesOf(carried));
         assertEquals(Version.NEVER, carried.watermark());
         assertEquals(state.root(Scope.SWARM, hasher), carried.root(Scope.SWARM, hasher));
-        assertEquals(Samples.entriesOf(state), Samples.entriesOf(state.carried(Scope.GROUP)));
-        assertEquals(Version.NEVER, state.carried(Scope.GROUP).watermark());
     }
 
     @Property
