@@ -57,7 +57,7 @@ public final class Publisher {
         this(node, Scope.SWARM);
     }
 
-    Publisher(Node node, Scope scope) {
+    public Publisher(Node node, Scope scope) {
         this.node = node;
         this.scope = scope;
     }

@@ -37,6 +37,7 @@ final class LocalServices implements AutoCloseable {
     private final Node node;
     private final FactPublisher publisher;
     private final FeatureSignals signals;
+    private final TtlDeadlines deadlines;
     private final Map<String, Registration> services = new LinkedHashMap<>();
     private @Nullable ScheduledThreadPoolExecutor timer;
 
@@ -44,6 +45,7 @@ final class LocalServices implements AutoCloseable {
         this.node = node;
         this.publisher = publisher;
         this.signals = signals;
+        this.deadlines = new TtlDeadlines(node);
     }
 
     /** A registered service. */
@@ -100,7 +102,7 @@ final class LocalServices implements AutoCloseable {
                     Reason.LIMIT, "an agent can have at most " + ServiceConfig.SERVICES_MAX + " services");
         }
         Registration before = services.get(service.label());
-        Registration registration = add(service, true);
+        Registration registration = add(service, true, false);
         return registration.published.whenComplete((outcome, failure) -> {
             if (failure != null || outcome instanceof Outcome.Rejected) {
                 rollBack(registration, before);
@@ -115,7 +117,7 @@ final class LocalServices implements AutoCloseable {
         if (before == null) {
             var _ = deregister(rejected.spec.label());
         } else {
-            var _ = add(before.defaultAddress ? at("", before.spec) : before.spec, true);
+            var _ = add(before.defaultAddress ? at("", before.spec) : before.spec, true, false);
         }
     }
 
@@ -123,8 +125,12 @@ final class LocalServices implements AutoCloseable {
         return services.size() < ServiceConfig.SERVICES_MAX;
     }
 
-    /** Does not enforce the limit on services; the configuration validates its own. */
-    private Registration add(ServiceSpec service, boolean persistent) {
+    /**
+     * Does not enforce the limit on services; the configuration validates its own.
+     *
+     * @param resumed whether the agent is starting, which unlike a registration is not a heartbeat
+     */
+    private Registration add(ServiceSpec service, boolean persistent, boolean resumed) {
         Registration registration = new Registration(
                 withAddress(service),
                 persistent,
@@ -144,7 +150,16 @@ final class LocalServices implements AutoCloseable {
         if (before == null && registration.isProbed() && publisher.current(registration.entryName()) != null) {
             onResult(registration, UNCHECKED); // the verdict of an earlier run says nothing about the present
         }
-        startChecks(registration);
+        if (registration.isProbed()) {
+            startChecks(registration);
+        } else if (resumed) {
+            startTtl(
+                    registration,
+                    deadlines.remainingNanos(
+                            service.label(), service.check().ttl().nanos()));
+        } else {
+            heartbeat(registration);
+        }
         return registration;
     }
 
@@ -152,7 +167,7 @@ final class LocalServices implements AutoCloseable {
     synchronized void restore(Instance last) {
         ServiceSpec service = last.defaultAddress() ? at("", last.spec()) : last.spec();
         if (!last.health().equals(ttlExpired(service))) {
-            var _ = add(service, true);
+            var _ = add(service, true, true);
             return;
         }
         Registration registration = new Registration(withAddress(service), true, last.defaultAddress());
@@ -175,10 +190,6 @@ final class LocalServices implements AutoCloseable {
     }
 
     private void startChecks(Registration registration) {
-        if (!registration.isProbed()) {
-            heartbeat(registration);
-            return;
-        }
         if (registration.isSlow() && registration.health == null) {
             onResult(registration, UNCHECKED);
         }
@@ -208,12 +219,20 @@ final class LocalServices implements AutoCloseable {
 
     /** Marks the service healthy and restarts its TTL, if it has one. */
     private void heartbeat(Registration registration) {
+        startTtl(registration, registration.spec.check().ttl().nanos());
+    }
+
+    private void startTtl(Registration registration, long nanos) {
         registration.cancelChecks();
-        onResult(registration, CheckResult.HEALTHY);
-        long ttl = registration.spec.check().ttl().nanos();
-        if (ttl > 0) {
-            CheckResult expired = ttlExpired(registration.spec);
-            registration.checks = timer().schedule(() -> onResult(registration, expired), ttl, TimeUnit.NANOSECONDS);
+        CheckResult expired = ttlExpired(registration.spec);
+        if (registration.spec.check().ttl().nanos() == 0) {
+            onResult(registration, CheckResult.HEALTHY);
+        } else if (nanos <= 0) {
+            onResult(registration, expired);
+        } else {
+            deadlines.extend(registration.spec.label(), nanos);
+            onResult(registration, CheckResult.HEALTHY);
+            registration.checks = timer().schedule(() -> onResult(registration, expired), nanos, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -276,7 +295,15 @@ final class LocalServices implements AutoCloseable {
         }
         registration.cancelChecks();
         registration.published.complete(null);
+        deadlines.remove(label);
         return publisher.withdraw(registration.entryName());
+    }
+
+    /** Deletes the entries of a service from an earlier run. */
+    synchronized void discard(Instance last) {
+        deadlines.remove(last.spec().label());
+        var _ = publisher.withdraw(
+                FactNames.service(last.spec().name(), last.spec().effectiveId()));
     }
 
     /** Returns whether a service comes from the configuration file, and so cannot be changed through the API. */
@@ -286,7 +313,7 @@ final class LocalServices implements AutoCloseable {
     }
 
     /** Registers the configured services, and deregisters those that are no longer configured. */
-    synchronized void applyConfig(List<ServiceSpec> configured) {
+    synchronized void applyConfig(List<ServiceSpec> configured, boolean starting) {
         List<String> labels = configured.stream().map(ServiceSpec::label).toList();
         for (Registration registration : List.copyOf(services.values())) {
             if (!registration.persistent && !labels.contains(registration.spec.label())) {
@@ -296,7 +323,7 @@ final class LocalServices implements AutoCloseable {
         for (ServiceSpec service : configured) {
             Registration registration = services.get(service.label());
             if (registration == null || registration.persistent || !registration.spec.equals(withAddress(service))) {
-                var _ = add(service, false);
+                var _ = add(service, false, starting);
             }
         }
     }

@@ -118,7 +118,7 @@ public final class Registrations implements Feature {
         if (before == null) {
             restore(configured(now));
         }
-        local.applyConfig(configured(now));
+        local.applyConfig(configured(now), before == null);
         if (before == null || !before.agent().tags().equals(now.agent().tags())) {
             var _ = updateTags(_ -> now.agent().tags());
         }
@@ -135,8 +135,7 @@ public final class Registrations implements Feature {
             if (last.persistent() && allowlist.rejection(last.spec().check()) == null && local.hasCapacity()) {
                 local.restore(last);
             } else if (!labels.contains(last.spec().label())) {
-                var _ = publisher.withdraw(
-                        FactNames.service(last.spec().name(), last.spec().effectiveId()));
+                local.discard(last);
             }
         }
     }

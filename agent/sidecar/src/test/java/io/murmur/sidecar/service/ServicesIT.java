@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
@@ -157,6 +158,19 @@ class ServicesIT extends InBothTopologies {
         HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
         assertEquals(204, again.send(beat).statusCode());
         assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
+    }
+
+    @Test
+    void aTtlExpiresWhileTheAgentIsDown(@TempDir Path directory) throws Exception {
+        Config config = swarm.config(
+                "store: {dataDir: '%s'}".formatted(directory),
+                "services: {register: [{name: filed, port: 80, check: {ttl: 2s}}]}");
+        Sidecar first = swarm.start(config);
+        register(Requests.to(first), "job", "{port: 80, check: {ttl: 2s}}");
+        long expired = System.currentTimeMillis() + 2_000;
+        swarm.leave(first);
+        Eventually.until(() -> System.currentTimeMillis() > expired);
+        assertEquals(0, swarm.start(config).registrations().health().get(ServiceHealth.HEALTHY));
     }
 
     @Test
