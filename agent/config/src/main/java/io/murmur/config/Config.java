@@ -185,9 +185,10 @@ public record Config(
      * @param signatures how owners sign their entries
      * @param seals whether a signature covers one entry or a batch
      * @param sendersMax the maximum number of senders tracked for replay protection
-     * @param envelopeMin the oldest envelope version in use, 1 or 2
+     * @param envelopeMin the oldest envelope version in use, 1 to 3
      * @param authority the public key that certifies the first voters, as a path or inline; empty to disable voting
      * @param passport the file with the agent's passport (its signed identity); empty for none
+     * @param admission which agents may be members
      */
     public record Security(
             @Live List<String> keys,
@@ -197,20 +198,24 @@ public record Config(
             int sendersMax,
             int envelopeMin,
             String authority,
-            String passport)
+            String passport,
+            Admission admission)
             implements Section {
         public Security {
             Check.that(sendersMax >= 1, "sendersMax must be at least 1");
-            Check.that(envelopeMin == 1 || envelopeMin == 2, "envelopeMin must be 1 or 2");
+            Check.that(envelopeMin >= 1 && envelopeMin <= 3, "envelopeMin must be 1, 2 or 3");
             Check.that(
                     authority.isEmpty() || signatures == Signatures.ED25519,
                     "authority needs signatures: ed25519, or any member could ask and vote in another agent's name");
             Check.that(passport.isEmpty() || !authority.isEmpty(), "passport needs authority: the key that signed it");
+            Check.that(
+                    admission == Admission.KEY || (!authority.isEmpty() && envelopeMin == 3),
+                    "admission: passport needs authority, and envelopeMin: 3");
         }
 
         /** Creates a section that is compatible with every release. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "");
+            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "", Admission.KEY);
         }
 
         /** Omits the keys, which must not appear in a log. */
@@ -218,6 +223,14 @@ public record Config(
         public String toString() {
             return "Security[" + keys.size() + " keys, keyFile=" + keyFile + ", signatures=" + signatures + "]";
         }
+    }
+
+    /** Which agents may be members. */
+    public enum Admission {
+        /** Every holder of the swarm's key. */
+        KEY,
+        /** Only those that also have a passport. */
+        PASSPORT
     }
 
     /** How owners sign their entries. */

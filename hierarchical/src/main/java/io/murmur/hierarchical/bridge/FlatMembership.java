@@ -10,12 +10,14 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.membership.Membership;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
@@ -207,6 +209,21 @@ final class FlatMembership implements Host {
     }
 
     /** Drops the event. The host's observers follow the agent's group. */
+    @Override
+    public boolean provesSenders() {
+        return local.host().provesSenders();
+    }
+
+    @Override
+    public Bytes sign(Hash statement) {
+        return local.host().sign(statement);
+    }
+
+    @Override
+    public boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return local.host().isSigned(statement, signer, signature);
+    }
+
     @Override
     public void observe(Event event) {}
 }

@@ -5,6 +5,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -441,6 +442,17 @@ final class Shard implements Host {
     @Override
     public void schedule(long delayNanos, long token) {
         timing.schedule(this, delayNanos, token);
+    }
+
+    @Override
+    public Bytes sign(Hash statement) {
+        return Bytes.of(signer().seal(statement));
+    }
+
+    @Override
+    public boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return tools().verifier() instanceof IdealSigner seals
+                && signature.equals(Bytes.of(seals.seal(signer, statement)));
     }
 
     @Override

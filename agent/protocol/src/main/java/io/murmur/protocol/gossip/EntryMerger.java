@@ -5,6 +5,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -195,6 +196,9 @@ public final class EntryMerger {
             fullState = new FullState(local.state().bytes(), local.nowNanos());
         }
         local.observe(new Event.EntryIgnored(push.entry(), from, reason, push.context()));
+        if (reason == IgnoreReason.FORGED) {
+            local.refuse(from, Refusal.FORGED_ENTRY);
+        }
     }
 
     /** Returns whether the entry already occurred in the same datagram. */

@@ -319,6 +319,11 @@ public final class AgentContext {
         host.observe(event);
     }
 
+    /** Reports that something from a member was refused. */
+    public void refuse(long member, Refusal reason) {
+        host.observe(new Refused(member, reason));
+    }
+
     public Host host() {
         return host;
     }

@@ -29,6 +29,21 @@ public interface Host {
         return null;
     }
 
+    /** Returns whether the sender in the header of every datagram is authentic. All members then run release 0.3. */
+    default boolean provesSenders() {
+        return false;
+    }
+
+    /** Signs a statement in the agent's name, whether or not entries are sealed. The result has up to 96 bytes. */
+    default Bytes sign(Hash statement) {
+        return Bytes.NONE;
+    }
+
+    /** Returns whether a signature is the result of {@link #sign} at the agent with this id. */
+    default boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return false;
+    }
+
     /** Reports an event. The observer must not call back into the agent. */
     void observe(Event event);
 

@@ -40,7 +40,19 @@ public enum Domain {
     /** The authority's revocation list, without its signature. */
     REVOCATION("murmur 2026 v1 revocation"),
     /** An agent's request for a passport, without its signature. */
-    REQUEST("murmur 2026 v1 request");
+    REQUEST("murmur 2026 v1 request"),
+    /** The response of an agent to a challenge from another with its id. */
+    DUPLICATE("murmur 2026 v1 duplicate"),
+    /** A leader's order that ends a group. */
+    ORDER("murmur 2026 v1 order"),
+    /** The authority's delegation to an issuing agent, without its signature. */
+    DELEGATION("murmur 2026 v1 delegation"),
+    /** A request to exchange a join token for a passport, or to renew one. */
+    ENROLMENT("murmur 2026 v1 enrolment"),
+    /** A change of the swarm's keys, without the authority's signature. */
+    KEY_CHANGE("murmur 2026 v1 key change"),
+    /** The TLS key of an agent of the ledger. */
+    LEDGER_KEY("murmur 2026 v1 ledger key");
 
     private final String context;
 

@@ -96,7 +96,7 @@ final class Swarm implements AutoCloseable {
                 .with(new Config.Agent(
                         "agent-" + number, bind, "", seeds, defaults.agent().leave()))
                 .with(new Config.Security(
-                        List.of(), "", signatures, seals, defaults.security().sendersMax(), 1, "", ""));
+                        List.of(), "", signatures, seals, defaults.security().sendersMax(), 1, "", "", Config.Admission.KEY));
         nodes.add(Node.start(
                 config, keyring, new EphemeralStore(1 << 20), loops.next(), observers.apply(number), new Troubles()));
     }

@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.gossip.PublicKeyContent;
@@ -25,6 +26,7 @@ import io.murmur.sidecar.security.Envelope;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.ContentStore;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.transport.Addresses;
@@ -55,6 +57,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final WallClock clock = new WallClock();
     private final Envelope envelope;
     private final Peers peers;
+    private final SignatureCheck statements = new VoteSignatures();
     private final byte[] plain;
     private final byte[] sealed;
     private final DatagramWriter writer = new DatagramWriter();
@@ -396,6 +399,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public @Nullable Bytes content(Hash content) {
         return content.equals(PublicKeyContent.of(owner.id())) ? owner.publicKey() : contents.get(content);
+    }
+
+    @Override
+    public Bytes sign(Hash statement) {
+        return Bytes.of(owner.seal(statement));
+    }
+
+    @Override
+    public boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return OwnerKey.isSeal(statement, signer, signature, statements);
     }
 
     @Override

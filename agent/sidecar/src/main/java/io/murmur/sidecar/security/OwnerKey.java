@@ -1,5 +1,6 @@
 package io.murmur.sidecar.security;
 
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Domain;
@@ -76,6 +77,15 @@ public final class OwnerKey implements Signer, VoteSigner {
         return length == SEAL_BYTES || SharedSeal.isSharedLength(length)
                 ? Writer.of(identityOf(entry.seal(), 0, hasher))
                 : null;
+    }
+
+    /** Returns whether a seal of a hash was made by the agent with an id. */
+    public static boolean isSeal(Hash subject, long signer, Bytes seal, SignatureCheck signatures) {
+        if (seal.length() != SEAL_BYTES) {
+            return false;
+        }
+        Bytes key = seal.part(0, PUBLIC_BYTES);
+        return idOf(key) == signer && signatures.verify(key, subject, seal.part(PUBLIC_BYTES, Ed25519.SIGNATURE_SIZE));
     }
 
     public long id() {
