@@ -359,6 +359,7 @@ attributes:
         - {id: subscription, value: subscription, brief: A subscription to a service changed., stability: development}
         - {id: facts, value: facts, brief: "It dropped facts of former members, or wrote its own again.", stability: development}
         - {id: owners, value: owners, brief: It declared owners of expiring keys gone., stability: development}
+        - {id: refusal, value: refusal, brief: It refused a message or a claim that it could not trust., stability: development}
   - key: murmur.clock.change
     stability: development
     brief: What happened to an agent's clock.

@@ -252,6 +252,33 @@ metrics:
         requirement_level: required
       - ref: murmur.peer.zone
         requirement_level: required
+  - name: murmur.member.faulty
+    stability: development
+    requirement_level: recommended
+    brief: One series for each member that has provably broken the protocol within the last hour, up to three. Needs envelope version 3.
+    instrument: gauge
+    unit: "{member}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.peer.id, murmur.peer.name, murmur.peer.zone]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.peer.id
+        requirement_level: required
+      - ref: murmur.peer.name
+        requirement_level: required
+      - ref: murmur.peer.zone
+        requirement_level: required
+  - name: murmur.trust.refusals
+    stability: development
+    requirement_level: recommended
+    brief: "Number of messages and claims refused because their sender is not admitted, or did not prove them. In the basic set, a series appears with its first refusal."
+    instrument: counter
+    unit: "{refusal}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [error.type]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: error.type
+        requirement_level: required
+        examples: ["impersonation", "revoked"]
   - name: murmur.membership.changes
     stability: development
     requirement_level: recommended

@@ -178,6 +178,9 @@ spans:
       - ref: murmur.agent.incarnation
         requirement_level:
           conditionally_required: If the change is a refutation.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the change is a refusal.
       - ref: murmur.twin.state
         requirement_level:
           conditionally_required: If the change concerns a duplicate identity.

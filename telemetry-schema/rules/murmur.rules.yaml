@@ -131,6 +131,30 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot apply the swarm's last change of keys, which holds up the rotation."
           description: "`./murmur health` on this agent shows the cause. Give it the key file of an agent that has the change, and run `./murmur reload`."
+      - alert: MurmurMemberFaulty
+        expr: "max by (job, murmur_swarm_name, murmur_peer_zone, murmur_peer_name, murmur_peer_id) (murmur_member_faulty)"
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Member {{ $labels.murmur_peer_name }} (zone {{ $labels.murmur_peer_zone }}, swarm {{ $labels.murmur_swarm_name }}) has sent forged data under its own key: it is compromised, damaged or misconfigured."
+          description: "`./murmur health` on its peers shows what it sent. Stop it, and revoke its passport: `./murmur revoke`."
+      - alert: MurmurAgentsNotAdmitted
+        expr: "sum by (job, murmur_swarm_name, error_type) (rate(murmur_trust_refusals_total{error_type=~\".*_passport|revoked|join_token\"}[5m])) > 0"
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agents that have the key of swarm {{ $labels.murmur_swarm_name }} keep trying to join it without a valid passport or join token."
+          description: "The logs of the agents that `murmur_trust_refusals_total` names show their ids. Give them a passport, or stop them."
+      - alert: MurmurClaimsRefused
+        expr: "sum by (job, murmur_swarm_name, error_type) (rate(murmur_trust_refusals_total{error_type!~\".*_passport|revoked|join_token\"}[5m])) > 0.1"
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agents in swarm {{ $labels.murmur_swarm_name }} keep refusing messages or claims that they cannot confirm."
+          description: "Their logs name the reason and the sender. A lying member or a one-way firewall rule can cause this."
       - alert: MurmurSeedsSilent
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"seeds\"}) > 0"
         for: 1m

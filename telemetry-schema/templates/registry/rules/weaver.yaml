@@ -183,6 +183,30 @@ params:
       summary: "Agent AGENT cannot apply the swarm's last change of keys, which holds up the rotation."
       description: "`./murmur health` on this agent shows the cause. Give it the key file of an agent that has the change, and run `./murmur reload`."
 
+    - alert: MurmurMemberFaulty
+      expr: max by (PEER) (murmur.member.faulty)
+      for: 0s
+      severity: critical
+      summary: "Member PEER has sent forged data under its own key: it is compromised, damaged or misconfigured."
+      description: "`./murmur health` on its peers shows what it sent. Stop it, and revoke its passport: `./murmur revoke`."
+      more: "See [a member lies](security.md#a-member-lies). The alert resolves an hour after the last forgery."
+
+    - alert: MurmurAgentsNotAdmitted
+      expr: sum by (SWARM, error.type) (rate(murmur.trust.refusals{error.type=~".*_passport|revoked|join_token"}[5m])) > 0
+      for: 10m
+      severity: warning
+      summary: "Agents that have the key of swarm SWARM keep trying to join it without a valid passport or join token."
+      description: "The logs of the agents that `murmur_trust_refusals_total` names show their ids. Give them a passport, or stop them."
+
+    # Packet loss and partitions cause single refusals too, so this needs a steady stream.
+    - alert: MurmurClaimsRefused
+      expr: sum by (SWARM, error.type) (rate(murmur.trust.refusals{error.type!~".*_passport|revoked|join_token"}[5m])) > 0.1
+      for: 15m
+      severity: warning
+      summary: "Agents in swarm SWARM keep refusing messages or claims that they cannot confirm."
+      description: "Their logs name the reason and the sender. A lying member or a one-way firewall rule can cause this."
+      more: "See [the reasons](security.md#a-member-lies)."
+
     - alert: MurmurSeedsSilent
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="seeds"}) > 0
       for: 1m

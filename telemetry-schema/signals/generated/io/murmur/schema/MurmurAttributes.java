@@ -553,7 +553,9 @@ public final class MurmurAttributes {
         /** It dropped facts of former members, or wrote its own again. */
         FACTS("facts"),
         /** It declared owners of expiring keys gone. */
-        OWNERS("owners");
+        OWNERS("owners"),
+        /** It refused a message or a claim that it could not trust. */
+        REFUSAL("refusal");
 
         private final String value;
 
@@ -1677,7 +1679,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
         static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "tree"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
-        static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners"), Stability.DEVELOPMENT);
+        static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "refusal"), Stability.DEVELOPMENT);
         static final Attribute CHECK_KIND = new Attribute(MurmurAttributes.CHECK_KIND, List.of("http", "tcp", "command"), Stability.DEVELOPMENT);
         static final Attribute CLOCK_CHANGE = new Attribute(MurmurAttributes.CLOCK_CHANGE, List.of("slept", "set", "differs", "agrees"), Stability.DEVELOPMENT);
         static final Attribute CONTENT_FETCH_OUTCOME = new Attribute(MurmurAttributes.CONTENT_FETCH_OUTCOME, List.of("fetched", "missing"), Stability.DEVELOPMENT);

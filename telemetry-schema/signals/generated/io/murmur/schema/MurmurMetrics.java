@@ -806,6 +806,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ZONE, Requirement.REQUIRED)));
 
+    /** One series for each member that has provably broken the protocol within the last hour, up to three. Needs envelope version 3. */
+    public static final Signal.Metric MEMBER_FAULTY = new Signal.Metric(
+            "murmur.member.faulty",
+            Instrument.GAUGE,
+            false,
+            "{member}",
+            "One series for each member that has provably broken the protocol within the last hour, up to three. Needs envelope version 3.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ZONE, Requirement.REQUIRED)));
+
     /** Number of member state changes. */
     public static final Signal.Metric MEMBERSHIP_CHANGES = new Signal.Metric(
             "murmur.membership.changes",
@@ -1147,6 +1158,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.TRACE_CONTEXT_OUTCOME, Requirement.REQUIRED)));
 
+    /** Number of messages and claims refused because their sender is not admitted, or did not prove them. In the basic set, a series appears with its first refusal. */
+    public static final Signal.Metric TRUST_REFUSALS = new Signal.Metric(
+            "murmur.trust.refusals",
+            Instrument.COUNTER,
+            false,
+            "{refusal}",
+            "Number of messages and claims refused because their sender is not admitted, or did not prove them. In the basic set, a series appears with its first refusal.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED)));
+
     /** Number of received datagrams rejected as malformed or of an unsupported protocol version. */
     public static final Signal.Metric WIRE_REFUSALS = new Signal.Metric(
             "murmur.wire.refusals",
@@ -1418,6 +1440,7 @@ public final class MurmurMetrics {
             LOOKUP_DURATION,
             LOOKUPS,
             MEMBER_DEAD,
+            MEMBER_FAULTY,
             MEMBERSHIP_CHANGES,
             MEMBERSHIP_REFUTATIONS,
             MEMBERSHIP_REMOVALS,
@@ -1449,6 +1472,7 @@ public final class MurmurMetrics {
             SWARM_LEGACY,
             SWARM_PATTERNS,
             TRACE_CONTEXTS,
+            TRUST_REFUSALS,
             WIRE_REFUSALS,
             OTEL_SDK_EXPORTER_LOG_EXPORTED,
             OTEL_SDK_EXPORTER_LOG_INFLIGHT,
@@ -1502,6 +1526,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.ledger.troubles", new Basic(List.of("murmur.ledger.cause"), List.of(), List.of())),
             Map.entry("murmur.ledger.usage", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
             Map.entry("murmur.member.dead", new Basic(List.of("murmur.peer.id", "murmur.peer.name", "murmur.peer.zone"), List.of(), List.of())),
+            Map.entry("murmur.member.faulty", new Basic(List.of("murmur.peer.id", "murmur.peer.name", "murmur.peer.zone"), List.of(), List.of())),
             Map.entry("murmur.membership.size", new Basic(List.of("murmur.member.state", "murmur.group.id"), List.of(), List.of())),
             Map.entry("murmur.network.datagrams", new Basic(List.of("network.io.direction"), List.of(), List.of())),
             Map.entry("murmur.network.io", new Basic(List.of("network.io.direction"), List.of(), List.of())),
@@ -1516,6 +1541,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.state.writes", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.swarm.legacy", new Basic(List.of("murmur.legacy.kind"), List.of(), List.of())),
             Map.entry("murmur.swarm.patterns", new Basic(List.of("murmur.pattern.kind"), List.of(), List.of())),
+            Map.entry("murmur.trust.refusals", new Basic(List.of("error.type"), List.of(), List.of())),
             Map.entry("murmur.wire.refusals", new Basic(List.of(), List.of(), List.of())));
 
     private MurmurMetrics() {}
@@ -1880,6 +1906,11 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(MEMBER_DEAD.name()).ofLongs().setUnit(MEMBER_DEAD.unit()).setDescription(MEMBER_DEAD.brief());
     }
 
+    /** One series for each member that has provably broken the protocol within the last hour, up to three. Needs envelope version 3. Unit: {@code {member}}. */
+    public static LongGaugeBuilder memberFaulty(Meter meter) {
+        return meter.gaugeBuilder(MEMBER_FAULTY.name()).ofLongs().setUnit(MEMBER_FAULTY.unit()).setDescription(MEMBER_FAULTY.brief());
+    }
+
     /** Number of member state changes. Unit: {@code {change}}. */
     public static LongCounterBuilder membershipChanges(Meter meter) {
         return meter.counterBuilder(MEMBERSHIP_CHANGES.name()).setUnit(MEMBERSHIP_CHANGES.unit()).setDescription(MEMBERSHIP_CHANGES.brief());
@@ -2033,6 +2064,11 @@ public final class MurmurMetrics {
     /** Number of trace contexts that arrived with a new entry or a write. Unit: {@code {context}}. */
     public static LongCounterBuilder traceContexts(Meter meter) {
         return meter.counterBuilder(TRACE_CONTEXTS.name()).setUnit(TRACE_CONTEXTS.unit()).setDescription(TRACE_CONTEXTS.brief());
+    }
+
+    /** Number of messages and claims refused because their sender is not admitted, or did not prove them. In the basic set, a series appears with its first refusal. Unit: {@code {refusal}}. */
+    public static LongCounterBuilder trustRefusals(Meter meter) {
+        return meter.counterBuilder(TRUST_REFUSALS.name()).setUnit(TRUST_REFUSALS.unit()).setDescription(TRUST_REFUSALS.brief());
     }
 
     /** Number of received datagrams rejected as malformed or of an unsupported protocol version. Unit: {@code {datagram}}. */

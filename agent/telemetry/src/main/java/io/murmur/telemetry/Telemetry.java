@@ -17,6 +17,7 @@ import io.murmur.telemetry.metric.Counters;
 import io.murmur.telemetry.metric.DecisionGauges;
 import io.murmur.telemetry.metric.Distributions;
 import io.murmur.telemetry.metric.EmptyHistograms;
+import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.Histograms;
 import io.murmur.telemetry.metric.MetricSet;
@@ -69,6 +70,7 @@ public final class Telemetry implements AutoCloseable {
             Gauges gauges,
             ApplicationMetrics applications,
             SwarmGauges swarm,
+            FaultyGauge faulty,
             DecisionGauges decisions,
             PassportGauge passport,
             PatternSignals patterns,
@@ -87,6 +89,7 @@ public final class Telemetry implements AutoCloseable {
                     new Gauges(meter),
                     new ApplicationMetrics(meter),
                     new SwarmGauges(meter),
+                    new FaultyGauge(meter),
                     new DecisionGauges(meter),
                     new PassportGauge(meter),
                     new PatternSignals(meter, logger),
@@ -108,6 +111,7 @@ public final class Telemetry implements AutoCloseable {
                 + Gauges.SERIES
                 + ApplicationMetrics.SERIES
                 + SwarmGauges.SERIES
+                + FaultyGauge.SERIES
                 + DecisionGauges.SERIES
                 + PassportGauge.SERIES
                 + PatternSignals.SERIES
@@ -234,6 +238,11 @@ public final class Telemetry implements AutoCloseable {
         shared.swarm().setSource(source);
     }
 
+    /** Sets the source of the gauge of faulty members. */
+    public void observeFaulty(Supplier<List<FaultyGauge.Faulty>> source) {
+        shared.faulty().setSource(source);
+    }
+
     /** Sets the source of the service, handler and DNS metrics. */
     public void observeApplications(Supplier<ApplicationCounts> source) {
         shared.applications().setSource(source);
@@ -278,6 +287,7 @@ public final class Telemetry implements AutoCloseable {
         shared.gauges().close();
         shared.applications().close();
         shared.swarm().close();
+        shared.faulty().close();
         shared.decisions().close();
         shared.passport().close();
         shared.patterns().close();

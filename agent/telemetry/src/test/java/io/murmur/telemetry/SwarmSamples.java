@@ -26,6 +26,8 @@ import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.telemetry.metric.SwarmGauges;
@@ -112,6 +114,8 @@ final class SwarmSamples {
                 new FactEvent.Dropped(3),
                 new FactEvent.Rewritten(2),
                 new OwnersGone(TreeSamples.GROUP, 4),
+                new Refused(EventSamples.PEER, Refusal.IMPERSONATION),
+                new Refused(Refused.UNKNOWN, Refusal.RATE),
                 answer(false, WHOLE, Freshness.CURRENT),
                 new IndexEvent.Expired("db", false),
                 new IndexEvent.Expired("cache", true),

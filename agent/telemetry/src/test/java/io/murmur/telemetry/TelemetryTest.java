@@ -32,6 +32,7 @@ import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.AgentSnapshotTest;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.Cells;
+import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.murmur.telemetry.metric.Tally;
@@ -238,6 +239,7 @@ class TelemetryTest {
         telemetry.observeState(() -> new AgentSnapshot(3, 300, Map.of(Status.ALIVE, 2), dead, group));
         telemetry.observeTroubles(() -> Set.of(AgentTrouble.CLOCK, AgentTrouble.KEYRING, AgentTrouble.TREE));
         telemetry.observeSwarm(SwarmSamples::reading);
+        telemetry.observeFaulty(() -> List.of(new FaultyGauge.Faulty(EventSamples.PEER, "", "")));
         telemetry.observeDecisions(DecisionSamples::view);
         telemetry.observePassport(() -> 604_800);
     }
@@ -347,6 +349,7 @@ class TelemetryTest {
                 MurmurMetrics.MEMBERSHIP_SIZE,
                 MurmurMetrics.MEMBER_DEAD,
                 MurmurMetrics.GROUP_LEADERS,
+                MurmurMetrics.MEMBER_FAULTY,
                 MurmurMetrics.LEADER_TERM);
         Set<String> highCardinality = Set.of(
                 MurmurAttributes.ENTRY_VERSION.getKey(),

@@ -37,7 +37,9 @@ public enum Trouble {
     /** Groups of the tree are lost, so answers about the swarm are partial. */
     LOST(true),
     /** The agent is in no group, or cannot reach the leader of the swarm. */
-    TREE(true);
+    TREE(true),
+    /** Another member has provably sent forged data. */
+    MEMBER(true);
 
     private final boolean ready;
 

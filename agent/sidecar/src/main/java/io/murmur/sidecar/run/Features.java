@@ -24,6 +24,7 @@ import io.murmur.sidecar.log.IsolationWatch;
 import io.murmur.sidecar.node.MemoryTrouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.refusal.Refusals;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.ChoiceRoutes;
@@ -67,6 +68,7 @@ final class Features {
     private final Feed feed;
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
+    private final Refusals refusals;
     private final @Nullable LedgerGossip ledgerGossip;
 
     /** The started features that the command line and tests call directly. */
@@ -81,13 +83,14 @@ final class Features {
         feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
+        refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
     }
 
     /** Returns the observers to start the agent with. */
     List<Observer> observers() {
-        List<Observer> observers =
-                new ArrayList<>(List.of(feed, isolation, memory, keyEntries, remoteAgents, catalogue, handlers));
+        List<Observer> observers = new ArrayList<>(
+                List.of(feed, isolation, memory, refusals, keyEntries, remoteAgents, catalogue, handlers));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -134,11 +137,13 @@ final class Features {
         add(operations.keys());
         add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
         add(Feature.every(1, () -> memory.check(node.view())));
+        add(Feature.every(1, () -> refusals.tick(node.view().roster())));
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(node, store, telemetry);
 
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);
+            telemetry.observeFaulty(refusals::faulty);
         }
         handlers.start(node, tags.inbox(node), signals);
         return new Handles(operations, services, registrations, dns, ledger);

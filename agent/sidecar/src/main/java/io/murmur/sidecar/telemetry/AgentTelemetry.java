@@ -29,6 +29,7 @@ import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
+import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.trace.FollowSettings;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +160,11 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         watch.addListener(pattern -> telemetry.patternDetected(now(), pattern));
     }
 
+    /** Starts reporting the members whose fault is proven. */
+    public void observeFaulty(Supplier<List<FaultyGauge.Faulty>> members) {
+        telemetry.observeFaulty(members);
+    }
+
     /** Starts reporting the remaining validity of the agent's passport. */
     public void observePassport(LongSupplier secondsLeft) {
         telemetry.observePassport(secondsLeft);
@@ -189,7 +196,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case PASSPORT -> null; // has its own gauge, which only agents with passports export
             case LEDGER -> null; // has its own gauge, by cause
             case TREE -> AgentTrouble.TREE;
-            case LOST -> null; // has its own gauge
+            case LOST, MEMBER -> null; // each has its own gauge
             case TOPOLOGY -> null; // the gauge of legacy agents shows it
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
         };

@@ -1,6 +1,7 @@
 package io.murmur.telemetry.metric;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.wire.Malformed;
 import io.murmur.schema.MurmurMetrics;
@@ -45,6 +46,9 @@ public final class Cells {
     static final int CLOCK_CHANGES = allocate(MurmurMetrics.CLOCK_CHANGES, Series.CLOCK_CHANGES);
     static final int THROTTLES = allocate(MurmurMetrics.NETWORK_THROTTLES, Series.PLAIN);
     static final int WIRE_REFUSALS = allocate(MurmurMetrics.WIRE_REFUSALS, Series.errors(Malformed.values()));
+    static final int TRUST_REFUSALS =
+            allocate(MurmurMetrics.TRUST_REFUSALS, Series.errors(Refusal.values()), Presence.ONCE_COUNTED);
+
     static final int STEPS = allocate(MurmurMetrics.ELECTION_STEPS, Series.STEPS);
     static final int RESIGNATIONS = allocate(MurmurMetrics.LEADER_RESIGNATIONS, Series.RESIGNATIONS);
     static final int CHANGES = allocate(MurmurMetrics.HIERARCHY_CHANGES, Series.CHANGES);

@@ -1,6 +1,7 @@
 package io.murmur.telemetry.metric;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refused;
 import io.murmur.telemetry.vocabulary.Loss;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -55,6 +56,7 @@ public final class Tally {
             case Event.ClockChanged e -> add(Cells.CLOCK_CHANGES + e.change().ordinal(), 1);
             case Event.LifecycleChanged e ->
                 add(Cells.TRANSITIONS + e.lifecycle().ordinal(), 1);
+            case Refused e -> add(Cells.TRUST_REFUSALS + e.reason().ordinal(), 1);
             case Event.Extended e -> TreeCounts.count(e, this);
         }
         add(OPERATIONS, 1);

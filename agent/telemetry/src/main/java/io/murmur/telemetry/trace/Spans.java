@@ -15,6 +15,7 @@ import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.CreationContext;
@@ -194,7 +195,8 @@ public final class Spans {
                 case TreeEvent.Counted _, TreeEvent.CountTimedOut _ -> count((TreeEvent) event);
                 case GatherEvent.Completed<?> e -> gather(e);
                 case IndexEvent.Answered e when e.first() -> lookup(e);
-                case TreeEvent _, TopEvent _, IndexEvent _, LegacyEvent _, FactEvent _, OwnersGone _ -> change(event);
+                case TreeEvent _, TopEvent _, IndexEvent _, LegacyEvent _, FactEvent _, OwnersGone _, Refused _ ->
+                    change(event);
                 case SpreadEvent e -> multicast(e);
                 case DecisionEvent.Voted e ->
                     child(

@@ -7,6 +7,7 @@ import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.hierarchical.legacy.LegacyEvent;
 import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refused;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.ChangeType;
 import io.murmur.schema.MurmurAttributes.FactAction;
@@ -18,7 +19,7 @@ import io.opentelemetry.api.common.AttributesBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the events of the top, the index, facts and legacy agents to a {@link Change}. Those that every agent of a swarm
+ * Maps refusals and the events of the top, the index, facts and legacy agents to a {@link Change}. Those that every agent of a swarm
  * observes have no log event, because a large swarm would emit a million at once.
  */
 final class SwarmChange {
@@ -27,6 +28,7 @@ final class SwarmChange {
     /** Returns null for gathers and lookups, which are operations, and for events of other extensions. */
     static @Nullable Change of(Event.Extended event) {
         return switch (event) {
+            case Refused e -> refusal(e);
             case TopEvent e -> top(e);
             case IndexEvent e -> subscription(e);
             case LegacyEvent e -> legacy(e);
@@ -53,8 +55,18 @@ final class SwarmChange {
             case FactEvent.Dropped _ -> 41;
             case FactEvent.Rewritten _ -> 42;
             case OwnersGone e -> e.id() + 43;
+            case Refused e -> ((e.member() * 31 + e.reason().name().hashCode()) << 8) + 44;
             default -> 0;
         };
+    }
+
+    private static Change refusal(Refused refused) {
+        AttributesBuilder attributes =
+                Attributes.builder().put(MurmurAttributes.ERROR_TYPE, Vocabulary.error(refused.reason()));
+        if (refused.member() != Refused.UNKNOWN) {
+            attributes.put(MurmurAttributes.PEER_ID, Vocabulary.id(refused.member()));
+        }
+        return new Change(ChangeType.REFUSAL, null, attributes.build());
     }
 
     private static Change top(TopEvent event) {

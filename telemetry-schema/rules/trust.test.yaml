@@ -1,0 +1,31 @@
+# Members that lie, and agents that are not admitted: `promtool test rules trust.test.yaml`.
+rule_files: [murmur.rules.yaml]
+evaluation_interval: 15s
+
+tests:
+  - name: a faulty member is one alert, however many agents name it
+    interval: 15s
+    input_series:
+      - {series: 'murmur_member_faulty{job="murmur", instance="a", murmur_swarm_name="prod", murmur_peer_id="0a", murmur_peer_name="mal", murmur_peer_zone="us"}', values: "1x8 stale"}
+      - {series: 'murmur_member_faulty{job="murmur", instance="b", murmur_swarm_name="prod", murmur_peer_id="0a", murmur_peer_name="mal", murmur_peer_zone="us"}', values: "1x8 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurMemberFaulty", alertstate="firing"}
+        eval_time: 1m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurMemberFaulty", alertstate="firing", severity="critical", job="murmur", murmur_swarm_name="prod", murmur_peer_id="0a", murmur_peer_name="mal", murmur_peer_zone="us"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurMemberFaulty"}', eval_time: 3m, exp_samples: []}
+
+  - name: steady refusals fire by their kind, and a burst does not
+    interval: 1m
+    input_series:
+      - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_member_state="alive"}', values: "2x60"}
+      - {series: 'murmur_trust_refusals_total{job="murmur", instance="a", murmur_swarm_name="prod", error_type="revoked"}', values: "0+12x30 360x30"}
+      - {series: 'murmur_trust_refusals_total{job="murmur", instance="a", murmur_swarm_name="prod", error_type="watermark"}', values: "0+60x30 1800x30"}
+      - {series: 'murmur_trust_refusals_total{job="murmur", instance="a", murmur_swarm_name="prod", error_type="accusation"}', values: "0x10 500x50"}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 28m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurAgentsNotAdmitted", alertstate="firing", severity="warning", job="murmur", murmur_swarm_name="prod", error_type="revoked"}', value: 1}
+          - {labels: 'ALERTS{alertname="MurmurClaimsRefused", alertstate="firing", severity="warning", job="murmur", murmur_swarm_name="prod", error_type="watermark"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 40m, exp_samples: []}
