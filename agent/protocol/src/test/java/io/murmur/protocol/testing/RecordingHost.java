@@ -30,6 +30,8 @@ public final class RecordingHost implements Host {
     private final List<Event> events = new ArrayList<>();
     private final Map<Hash, Bytes> contents = new HashMap<>();
     private boolean lent;
+    private boolean provesSenders;
+    private long id;
 
     /** A datagram that the agent sent. */
     public record Sent(Address to, Bytes bytes) {
@@ -83,6 +85,33 @@ public final class RecordingHost implements Host {
     @Override
     public @Nullable Bytes content(Hash content) {
         return contents.get(content);
+    }
+
+    /** Sets the id in whose name the host signs. */
+    public RecordingHost signingAs(long agent) {
+        id = agent;
+        return this;
+    }
+
+    /** Declares all senders authentic from now on. The test must not forge any. */
+    public RecordingHost proveSenders() {
+        provesSenders = true;
+        return this;
+    }
+
+    @Override
+    public boolean provesSenders() {
+        return provesSenders;
+    }
+
+    @Override
+    public Bytes sign(Hash statement) {
+        return Seals.signature(id, statement);
+    }
+
+    @Override
+    public boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return signature.equals(Seals.signature(signer, statement));
     }
 
     @Override

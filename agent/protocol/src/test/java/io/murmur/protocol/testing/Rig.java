@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /** Runs one agent on a recording host. It is member 0 of a swarm, and the test plays all the others. */
 public final class Rig {
     private final Toolkit tools = Tools.plain(Seals.verifier());
-    private final RecordingHost host = new RecordingHost();
+    private final RecordingHost host =
+            new RecordingHost().signingAs(Swarm.member(0).id());
     private final Agent agent;
     private final Settings settings;
     private final PriorityQueue<Due> due =

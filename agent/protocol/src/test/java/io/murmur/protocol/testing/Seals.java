@@ -4,6 +4,7 @@ import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Verifier;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -22,6 +23,11 @@ public final class Seals {
     /** Returns the entry with its owner's valid seal. */
     public static Entry sealed(Entry entry) {
         return entry.sealed(seal(entry.owner(), entry.contentHash()));
+    }
+
+    /** Returns what a {@link RecordingHost} accepts as this agent's signature. It has the length of a real one. */
+    public static Bytes signature(long signer, Hash statement) {
+        return Bytes.of(Arrays.copyOf(seal(signer, statement), 96));
     }
 
     private static byte[] seal(long owner, Hash content) {

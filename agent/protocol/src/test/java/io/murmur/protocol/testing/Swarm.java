@@ -52,6 +52,7 @@ public final class Swarm {
             new PriorityQueue<>(Comparator.comparingLong(Occurrence::atNanos).thenComparingLong(Occurrence::order));
     private final Map<Integer, Long> clocks = new HashMap<>();
     private boolean timestamps;
+    private boolean provesSenders;
     private Rewrite rewrite = (_, _, bytes) -> bytes;
     private Extension.@Nullable Factory extension;
     private long nowNanos = START_NANOS;
@@ -165,7 +166,10 @@ public final class Swarm {
     }
 
     private Node create(Member member, Roster roster, State state, int life, long group, long lastVersion) {
-        RecordingHost host = new RecordingHost();
+        RecordingHost host = new RecordingHost().signingAs(member.id());
+        if (provesSenders) {
+            host.proveSenders();
+        }
         // SplitMix64 advances by a constant, so seeds that differ by a multiple of it would yield overlapping sequences
         long agentSeed = new SeededRandom(seed ^ Long.reverse(member.id() + life)).nextLong();
         Identity identity = new Identity(member, Seals.of(member.id()), agentSeed, lastVersion);
@@ -230,6 +234,13 @@ public final class Swarm {
 
     public void rewriting(Rewrite next) {
         rewrite = next;
+    }
+
+    /** Declares all senders authentic from now on, also to agents that start later. The test must not forge any. */
+    public Swarm proveSenders() {
+        provesSenders = true;
+        nodes.forEach(node -> node.host.proveSenders());
+        return this;
     }
 
     /** Makes every datagram carry its sender's wall clock from now on. */
