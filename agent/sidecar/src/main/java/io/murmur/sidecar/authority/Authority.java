@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** A swarm's certificate authority: issues and revokes passports, and signs voter sets. */
 public final class Authority {
     /** Passports are backdated by this much, because an agent's clock may be behind. */
-    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+    static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     /** A revocation also covers the agent's earlier passports, which may expire after the one that it names. */
     private static final Duration REVOCATION_RETENTION = Duration.ofDays(400);
@@ -57,6 +57,18 @@ public final class Authority {
                 now - CLOCK_SKEW.toMillis(),
                 now + lifetime.toMillis(),
                 Bytes.NONE);
+        return unsigned.signed(key.sign(unsigned.subject(hasher)));
+    }
+
+    /**
+     * Lets an agent issue passports without a vote.
+     *
+     * @param validity how long the delegation lasts
+     * @param lifetime the longest lifetime of a passport
+     */
+    public Delegation delegate(Bytes issuer, String principal, Duration validity, Duration lifetime) {
+        Delegation unsigned = new Delegation(
+                issuer, principal, clock.millis() + validity.toMillis(), lifetime.toMillis(), Bytes.NONE);
         return unsigned.signed(key.sign(unsigned.subject(hasher)));
     }
 

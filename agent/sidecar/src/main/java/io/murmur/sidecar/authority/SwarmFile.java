@@ -63,6 +63,20 @@ public final class SwarmFile<T> {
             Passport::encode,
             (bytes, hasher) -> Passport.read(bytes));
 
+    /** A passport that the authority or an issuer signed. */
+    public static final SwarmFile<Credential> CREDENTIAL = new SwarmFile<>(
+            "PASSPORT",
+            "An agent's passport, signed by the authority of its swarm or by an issuer.",
+            Credential::encode,
+            (bytes, hasher) -> Credential.read(bytes));
+
+    /** An agent's right to issue passports, signed by the authority. */
+    public static final SwarmFile<Delegation> DELEGATION = new SwarmFile<>(
+            "DELEGATION",
+            "An agent's right to issue passports. Give it to that agent as security.delegation.",
+            Delegation::encode,
+            (bytes, hasher) -> Delegation.read(bytes));
+
     /** The revocation of a passport, signed by the authority. */
     public static final SwarmFile<Revocation> REVOCATION = new SwarmFile<>(
             "REVOCATION",
