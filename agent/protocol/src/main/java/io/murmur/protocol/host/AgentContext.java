@@ -315,6 +315,11 @@ public final class AgentContext {
         return random;
     }
 
+    /** Returns a request number that other agents cannot predict. */
+    public long nonce() {
+        return host.nonce(random.nextLong());
+    }
+
     public void observe(Event event) {
         host.observe(event);
     }

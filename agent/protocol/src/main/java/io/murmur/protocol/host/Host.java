@@ -44,6 +44,14 @@ public interface Host {
         return false;
     }
 
+    /**
+     * Returns a request number that other agents cannot predict. One output of the agent's own generator reveals all
+     * others. A host that must be deterministic returns {@code fallback}.
+     */
+    default long nonce(long fallback) {
+        return fallback;
+    }
+
     /** Reports an event. The observer must not call back into the agent. */
     void observe(Event event);
 

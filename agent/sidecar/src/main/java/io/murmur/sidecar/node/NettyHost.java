@@ -55,6 +55,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final ContentStore contents;
     private final OwnerKey owner;
     private final WallClock clock = new WallClock();
+    private final SecureRandom random = new SecureRandom();
     private final Envelope envelope;
     private final Peers peers;
     private final SignatureCheck statements = new VoteSignatures();
@@ -89,7 +90,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.sealed = new byte[mtu];
         Config.Security security = config.security();
         Envelope.Settings settings = new Envelope.Settings(security.envelopeMin(), mtu, security.sendersMax());
-        this.envelope = new Envelope(keyring, settings, new SecureRandom(), System::currentTimeMillis);
+        this.envelope = new Envelope(keyring, settings, random, System::currentTimeMillis);
         this.peers = new Peers(config.caches().peers(), security.envelopeMin());
         this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
         this.time = new Timekeeper(clock, timers::wake);
@@ -399,6 +400,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public @Nullable Bytes content(Hash content) {
         return content.equals(PublicKeyContent.of(owner.id())) ? owner.publicKey() : contents.get(content);
+    }
+
+    @Override
+    public long nonce(long fallback) {
+        return random.nextLong();
     }
 
     @Override
