@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * passport. An invalid file does not invalidate the passport that was loaded earlier.
  */
 public final class OwnPassport {
+    /** How long an expired passport is still admitted. Without it, a forgotten renewal would end the whole swarm. */
+    public static final Duration GRACE = Duration.ofDays(7);
+
     /** How long before expiry the warnings start. The alert {@code MurmurPassportEnds} uses the same threshold. */
     private static final Duration RENEWAL_WINDOW = Duration.ofDays(7);
 
@@ -40,7 +43,7 @@ public final class OwnPassport {
 
     private @Nullable Reading last;
     private long nextWarningMillis;
-    private volatile @Nullable Passport loaded;
+    private volatile @Nullable Credential loaded;
 
     /**
      * Creates a tracker that has not read the file yet.
@@ -60,12 +63,12 @@ public final class OwnPassport {
      * The result of reading the file.
      *
      * @param version null if the file is missing
-     * @param passport null if the file is unreadable
+     * @param credential null if the file is unreadable
      * @param error why it is unreadable; null otherwise
      */
     private record Reading(
             @Nullable FileVersion version,
-            @Nullable Passport passport,
+            @Nullable Credential credential,
             @Nullable String error) {}
 
     /** Reloads the file if it has changed, and checks expiry. Returns the valid passport, or null if there is none. */
@@ -75,10 +78,10 @@ public final class OwnPassport {
         FileVersion version = FileVersion.of(file);
         boolean unchanged = before != null && Objects.equals(before.version, version);
         // An unreadable file is always retried, because a change of permissions does not change its version.
-        Reading reading = before != null && unchanged && before.passport != null ? before : read(version);
+        Reading reading = before != null && unchanged && before.credential != null ? before : read(version);
         last = reading;
-        if (reading.passport != null) {
-            validate(reading.passport, nowMillis);
+        if (reading.credential != null) {
+            validate(reading.credential, nowMillis);
         } else if (unchanged && reading.error != null) {
             // A file that has just changed may be half written, so an error is reported only on the second poll.
             reject(reading.error, nowMillis);
@@ -88,17 +91,24 @@ public final class OwnPassport {
 
     private Reading read(@Nullable FileVersion version) {
         try {
-            return new Reading(version, SwarmFile.PASSPORT.read(file), null);
+            return new Reading(version, SwarmFile.CREDENTIAL.read(file), null);
         } catch (SwarmFileException e) {
             return new Reading(version, null, e.getMessage());
         }
     }
 
-    private void validate(Passport passport, long nowMillis) {
-        Passport.ValidationError error = passport.validate(authority, nowMillis, signatures, hasher);
+    private void validate(Credential credential, long nowMillis) {
+        Passport passport = credential.passport();
+        Passport.ValidationError error = credential.validate(authority, nowMillis, signatures, hasher);
         if (error == null && passport.key().equals(self)) {
-            accept(passport);
+            accept(credential);
             return;
+        }
+        Passport previous = passport();
+        if (error == Passport.ValidationError.EXPIRED
+                && passport.key().equals(self)
+                && (previous == null || previous.untilMillis() < passport.untilMillis())) {
+            loaded = credential; // for its grace period
         }
         reject(
                 switch (error) {
@@ -106,17 +116,23 @@ public final class OwnPassport {
                     case EARLY ->
                         file + " is not valid before " + time(passport.fromMillis())
                                 + ", according to this machine's clock, which may be wrong";
-                    case EXPIRED -> file + " expired at " + time(passport.untilMillis());
+                    case EXPIRED ->
+                        file + " expired at " + time(passport.untilMillis())
+                                + "; its grace period for admission lasts until "
+                                + time(passport.untilMillis() + GRACE.toMillis());
                     case null -> file + " is for agent " + id(passport.key()) + ", and this one is " + id(self);
                 },
                 nowMillis);
     }
 
-    private void accept(Passport passport) {
-        if (!passport.equals(loaded)) {
-            loaded = passport;
+    private void accept(Credential credential) {
+        if (!credential.equals(loaded)) {
+            loaded = credential;
             nextWarningMillis = 0;
-            LOG.log(Logger.Level.INFO, "the agent has a passport until " + time(passport.untilMillis()));
+            LOG.log(
+                    Logger.Level.INFO,
+                    "the agent has a passport until "
+                            + time(credential.passport().untilMillis()));
         }
         troubles.clear(Trouble.PASSPORT, file + " is valid again");
     }
@@ -134,7 +150,7 @@ public final class OwnPassport {
     }
 
     private @Nullable Passport current(long nowMillis) {
-        Passport passport = loaded;
+        Passport passport = passport();
         if (passport == null || nowMillis >= passport.untilMillis()) {
             return null;
         }
@@ -149,9 +165,19 @@ public final class OwnPassport {
         return passport;
     }
 
+    /** Returns the passport to present to other agents, which may have expired; null if there is none. Thread-safe. */
+    public @Nullable Credential loaded() {
+        return loaded;
+    }
+
+    private @Nullable Passport passport() {
+        Credential credential = loaded;
+        return credential == null ? null : credential.passport();
+    }
+
     /** Returns the seconds until the passport expires, or 0 if there is none. Thread-safe. */
     public long secondsLeft() {
-        Passport passport = loaded;
+        Passport passport = passport();
         return passport == null ? 0 : Math.max(0, (passport.untilMillis() - clock.millis()) / 1_000);
     }
 

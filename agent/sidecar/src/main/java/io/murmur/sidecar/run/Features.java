@@ -6,6 +6,9 @@ import io.murmur.sidecar.admin.AdminRoutes;
 import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.admin.KeyEntries;
 import io.murmur.sidecar.admin.Operations;
+import io.murmur.sidecar.admission.OwnCredentials;
+import io.murmur.sidecar.admission.PassportAdmission;
+import io.murmur.sidecar.admission.RevocationEntries;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.event.EventRoutes;
 import io.murmur.sidecar.event.Handlers;
@@ -42,7 +45,6 @@ import io.murmur.sidecar.swarm.SwarmRoutes;
 import io.murmur.sidecar.swarm.TreeTroubles;
 import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.voting.DecisionRoutes;
-import io.murmur.sidecar.voting.OwnCredentials;
 import io.murmur.sidecar.voting.QuorumTrouble;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.Watches;
@@ -69,6 +71,8 @@ final class Features {
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
     private final Refusals refusals;
+    private final PassportAdmission admission;
+    private final RevocationEntries revocationEntries;
     private final @Nullable LedgerGossip ledgerGossip;
 
     /** The started features that the command line and tests call directly. */
@@ -79,7 +83,9 @@ final class Features {
             @Nullable DnsServer dns,
             @Nullable LedgerHost ledger) {}
 
-    Features(Config config, HeapShares heap, Troubles troubles) {
+    Features(Config config, HeapShares heap, Troubles troubles, PassportAdmission admission) {
+        this.admission = admission;
+        revocationEntries = new RevocationEntries(admission.revocations());
         feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
@@ -89,8 +95,8 @@ final class Features {
 
     /** Returns the observers to start the agent with. */
     List<Observer> observers() {
-        List<Observer> observers = new ArrayList<>(
-                List.of(feed, isolation, memory, refusals, keyEntries, remoteAgents, catalogue, handlers));
+        List<Observer> observers = new ArrayList<>(List.of(
+                feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -165,7 +171,10 @@ final class Features {
         if (node.config().security().authority().isEmpty()) {
             return;
         }
-        add(new OwnCredentials(node, store, telemetry == null ? _ -> {} : telemetry::observePassport));
+        add(new OwnCredentials(node, store, admission, revocationEntries));
+        if (telemetry != null && !node.config().security().passport().isEmpty()) {
+            telemetry.observePassport(admission::secondsLeft);
+        }
         QuorumTrouble quorum = new QuorumTrouble(node.troubles());
         add(Feature.every(1, () -> quorum.tick(node.view(), node.decisions().view(), System.currentTimeMillis())));
     }

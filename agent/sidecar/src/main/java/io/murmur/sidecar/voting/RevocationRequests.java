@@ -16,7 +16,6 @@ import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,7 @@ record RevocationRequests(Node node, Entries entries) {
             var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
         }
         return new RevocationDocument(
-                Encodings.hex(OwnerKey.idOf(revocation.key())), revocation.untilMillis(), isRenewed(revocation));
+                Encodings.hex(revocation.id(new Hasher())), revocation.untilMillis(), isRenewed(revocation));
     }
 
     /** An earlier revocation must not overwrite a later one, which covers more passports. */
@@ -44,10 +43,10 @@ record RevocationRequests(Node node, Entries entries) {
     }
 
     private boolean isRenewed(Revocation revocation) {
-        byte[] key = Passports.key(revocation.key(), new Hasher());
+        byte[] key = Passports.key(revocation.agent(), new Hasher());
         Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.position(key, new Hasher()));
         Passport published = entry == null ? null : Passport.read(Bytes.of(entry.value()));
-        return published != null && !revocation.covers(published);
+        return published != null && !revocation.covers(published, new Hasher());
     }
 
     private static Revocation read(byte[] body) throws ApiException {

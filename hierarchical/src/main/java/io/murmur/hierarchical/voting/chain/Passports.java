@@ -2,6 +2,7 @@ package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.epoch.RevocationTable;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -23,9 +24,6 @@ public final class Passports {
     /** Enough for all voters. Passports of other agents use the remaining capacity. */
     static final int PASSPORTS_MAX = 1_024;
 
-    /** More than an authority revokes in a year, unless it replaces all passports. */
-    static final int REVOCATIONS_MAX = 1_024;
-
     /** The serial number only breaks ties. */
     private static final Comparator<Passport> BY_AGE =
             Comparator.comparingLong(Passport::fromMillis).thenComparingLong(Passport::serial);
@@ -34,7 +32,7 @@ public final class Passports {
     private final SignatureCheck signatures;
     private final Hasher hasher;
     private final Map<Bytes, Passport> passports = new HashMap<>();
-    private final Map<Bytes, Revocation> revocations = new HashMap<>();
+    private final RevocationTable revocations;
 
     /**
      * Creates an empty set.
@@ -45,6 +43,7 @@ public final class Passports {
         this.authority = authority;
         this.signatures = signatures;
         this.hasher = hasher;
+        this.revocations = new RevocationTable(authority, signatures, hasher, RevocationTable.CAPACITY);
     }
 
     /** Returns the key under which an agent publishes its passport. */
@@ -58,10 +57,9 @@ public final class Passports {
      * @param publisher the public key of the publishing agent, which may be any agent
      */
     public static byte[] key(Bytes publisher, Revocation revocation, Hasher hasher) {
-        long revoked = VoterDirectory.identity(revocation.key(), hasher).prefix();
         return DecisionNames.key(
                 VoterDirectory.identity(publisher, hasher),
-                DecisionNames.REVOCATION + HexFormat.of().toHexDigits(revoked));
+                DecisionNames.REVOCATION + HexFormat.of().toHexDigits(revocation.id(hasher)));
     }
 
     /** Returns the revocation in an entry, or null. Does not verify its signature. */
@@ -85,7 +83,7 @@ public final class Passports {
         }
         if (name.startsWith(DecisionNames.REVOCATION)) {
             Revocation revocation = Revocation.read(Bytes.of(entry.value()));
-            return revocation != null && learn(revocation);
+            return revocation != null && revocations.add(revocation);
         }
         return false;
     }
@@ -118,21 +116,6 @@ public final class Passports {
                 || (passport.votes() && passports.values().stream().anyMatch(other -> !other.votes()));
     }
 
-    private boolean learn(Revocation revocation) {
-        Revocation known = revocations.get(revocation.key());
-        boolean isNew = known == null || revocation.fromMillis() > known.fromMillis();
-        if (!isNew || !revocation.isSignedBy(authority, signatures, hasher)) {
-            return false;
-        }
-        revocations.put(revocation.key(), revocation);
-        if (revocations.size() > REVOCATIONS_MAX) {
-            revocations.values().stream()
-                    .min(Comparator.comparingLong(Revocation::untilMillis))
-                    .ifPresent(first -> revocations.remove(first.key()));
-        }
-        return true;
-    }
-
     /** Returns an agent's newest passport, even if it is expired or revoked; null if none is known. */
     public @Nullable Passport passport(Bytes publicKey) {
         return passports.get(publicKey);
@@ -142,14 +125,14 @@ public final class Passports {
     @Nullable
     public Revocation knownRevocation(Entry entry) {
         Revocation read = revocation(entry);
-        return read != null && read.equals(revocations.get(read.key())) ? read : null;
+        return read != null && read.equals(revocations.get(read.id(hasher))) ? read : null;
     }
 
     /** Returns whether the authority has revoked an agent's passport and issued no later one. */
     public boolean isRevoked(Bytes publicKey) {
         Revocation revocation = revocations.get(publicKey);
         Passport passport = passports.get(publicKey);
-        return revocation != null && (passport == null || revocation.covers(passport));
+        return revocation != null && (passport == null || revocation.covers(passport, hasher));
     }
 
     /** Returns whether an agent is revoked by a revocation made after a time, in milliseconds since 1970. */

@@ -6,6 +6,7 @@ import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.Authority;
 import io.murmur.sidecar.authority.SwarmFile;
@@ -132,7 +133,7 @@ final class VoterSetCommands {
         private static void requireUnrevoked(Path file, Passport passport) throws SwarmFileException {
             Path revocation = PassportCommands.Revoke.revocationFile(file);
             if (Files.exists(revocation)
-                    && SwarmFile.REVOCATION.read(revocation).covers(passport)) {
+                    && SwarmFile.REVOCATION.read(revocation).covers(passport, new Hasher())) {
                 throw new Failure(
                         Failure.NEGATIVE,
                         file + " is revoked by " + revocation

@@ -253,9 +253,9 @@ class AuthorityCommandsTest {
         Revocation revocation = SwarmFile.REVOCATION.read(folder.resolve("agent-1.revocation"));
         Bytes authority = SwarmFile.AUTHORITY.read(folder.resolve("authority.pub"));
         assertTrue(revocation.isSignedBy(authority, new VoteSignatures(), hasher));
-        assertTrue(revocation.covers(first));
-        assertTrue(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-1.passport"))));
-        assertFalse(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-2.passport"))));
+        assertTrue(revocation.covers(first, hasher));
+        assertTrue(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-1.passport")), hasher));
+        assertFalse(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-2.passport")), hasher));
     }
 
     @Test

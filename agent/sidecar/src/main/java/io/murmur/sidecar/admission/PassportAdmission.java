@@ -1,0 +1,148 @@
+package io.murmur.sidecar.admission;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.config.Config;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.RevocationTable;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.authority.Credential;
+import io.murmur.sidecar.authority.OwnPassport;
+import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.store.Store;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which agents may be members, and holds this agent's own credential. Thread-safe. */
+public final class PassportAdmission {
+    /** Exceeds the roster of a tree's agent, and of most flat swarms. */
+    private static final int ADMISSIBLE_MAX = 4_096;
+
+    private final boolean required;
+
+    /** Empty in a swarm without an authority. */
+    private final Bytes authority;
+
+    private final InstantSource clock;
+    private final SignatureCheck signatures = new VoteSignatures();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Revocations revocations;
+    private final @Nullable OwnPassport own;
+
+    /** By agent id, the last credential that was admissible when it was presented. */
+    private final Cache<Long, Credential> admissible = Caffeine.newBuilder()
+            .maximumSize(ADMISSIBLE_MAX)
+            .executor(Runnable::run)
+            .build();
+
+    /** Loads the saved revocations and the agent's passport, so that both apply from the first greeting on. */
+    public PassportAdmission(Config.Security security, Store store, Troubles troubles, InstantSource clock) {
+        this.required = security.admission() == Config.Admission.PASSPORT;
+        this.authority = security.authority().isEmpty() ? Bytes.NONE : AuthorityKey.read(security.authority());
+        this.clock = clock;
+        this.revocations = new Revocations(authority, store.decisions(), RevocationTable.CAPACITY, () -> {
+            store.save();
+            notifyListeners();
+        });
+        this.own = security.passport().isEmpty()
+                ? null
+                : new OwnPassport(
+                        Path.of(security.passport()), authority, store.owner().publicKey(), troubles, clock);
+        var _ = reload();
+    }
+
+    /** Returns whether members need a passport. */
+    public boolean isRequired() {
+        return required;
+    }
+
+    /** Returns why the agent with a public key and a credential is not admitted, or null if it is. */
+    public @Nullable Refusal check(Bytes key, Bytes credential) {
+        Refusal refusal = authority.length() == 0 ? null : validate(key, credential);
+        return required ? refusal : null;
+    }
+
+    private @Nullable Refusal validate(Bytes key, Bytes credential) {
+        if (credential.length() == 0) {
+            return Refusal.NO_PASSPORT;
+        }
+        Credential presented = Credential.read(credential);
+        if (presented == null || !presented.passport().key().equals(key)) {
+            return Refusal.INVALID_PASSPORT;
+        }
+        Passport.ValidationError error = presented.validate(authority, clock.millis(), signatures, new Hasher());
+        if (error != null && error != Passport.ValidationError.EXPIRED) {
+            return Refusal.INVALID_PASSPORT;
+        }
+        Refusal refusal = recheck(presented);
+        if (refusal == null) {
+            admissible.put(OwnerKey.idOf(key), presented);
+        }
+        return refusal;
+    }
+
+    /** Returns why a credential whose signatures are valid is not admissible now, or null if it is. */
+    @Nullable
+    Refusal recheck(Credential authentic) {
+        if (revocations.covers(authentic)) {
+            return Refusal.REVOKED;
+        }
+        return clock.millis() - OwnPassport.GRACE.toMillis()
+                        >= authentic.passport().untilMillis()
+                ? Refusal.EXPIRED_PASSPORT
+                : null;
+    }
+
+    /** Returns whether an agent has presented a passport to this one that is admissible now. */
+    boolean hasPassport(long id) {
+        Credential credential = admissible.getIfPresent(id);
+        return credential != null && recheck(credential) == null;
+    }
+
+    /** Returns the credential that this agent presents; empty if it has none. */
+    public Bytes credential() {
+        Credential loaded = own == null ? null : own.loaded();
+        return loaded == null ? Bytes.NONE : loaded.encode();
+    }
+
+    /** Returns the seconds until this agent's passport expires, or 0 if there is none. */
+    public long secondsLeft() {
+        return own == null ? 0 : own.secondsLeft();
+    }
+
+    /** Reloads this agent's passport if the file has changed. Returns it if it is valid, otherwise null. */
+    @Nullable
+    Passport reload() {
+        Bytes before = credential();
+        Passport valid = own == null ? null : own.poll();
+        if (!credential().equals(before)) {
+            notifyListeners();
+        }
+        return valid;
+    }
+
+    public Revocations revocations() {
+        return revocations;
+    }
+
+    /**
+     * Adds a listener that runs when {@link #check} or {@link #credential} may have a new result. It runs on any thread,
+     * including the event loop, and must not block.
+     */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    void notifyListeners() {
+        listeners.forEach(Runnable::run);
+    }
+}
