@@ -25,6 +25,11 @@ public interface LedgerSwarm {
      */
     List<Bytes> secrets();
 
+    /** Returns what decides which of the secrets' holders may connect. */
+    default LedgerIdentity identity() {
+        return LedgerIdentity.NONE;
+    }
+
     /** Receives an event for logs and telemetry. */
     void observe(LedgerEvent event);
 }

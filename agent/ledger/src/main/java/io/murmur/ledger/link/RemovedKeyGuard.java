@@ -1,6 +1,6 @@
 package io.murmur.ledger.link;
 
-import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
@@ -10,10 +10,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** Rejects messages on a connection whose key has been removed. TLS checks a key only at the handshake. */
+/** Rejects messages on a connection whose key was removed or revoked. TLS checks only at the handshake. */
 public record RemovedKeyGuard(SwarmTls tls) implements ServerInterceptor {
     private static final Status REMOVED =
-            Status.UNAUTHENTICATED.withDescription("the key of this connection is removed");
+            Status.UNAUTHENTICATED.withDescription("the key of this connection is removed or revoked");
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -23,9 +23,9 @@ public record RemovedKeyGuard(SwarmTls tls) implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try {
-            PublicKey key = session.getPeerCertificates()[0].getPublicKey();
+            X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
             return new GuardedListener<>(
-                    call, next.startCall(call, headers), REMOVED, message -> tls.accepts(key) ? message : null);
+                    call, next.startCall(call, headers), REMOVED, message -> tls.accepts(peer) ? message : null);
         } catch (SSLPeerUnverifiedException _) {
             call.close(Status.UNAUTHENTICATED, new Metadata());
             return new ServerCall.Listener<>() {};

@@ -1,10 +1,10 @@
 package io.murmur.ledger.link;
 
+import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.protocol.wire.Bytes;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
@@ -25,17 +25,15 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS 1.3 in which both sides prove that they know a swarm secret. Only a certificate's public key is checked,
- * so neither host names nor clocks can break a connection. Each handshake rereads the secrets.
+ * Mutual TLS 1.3 in which both sides prove that they know a swarm secret and, if the swarm requires it, their identity.
+ * Neither host names nor a certificate's dates are checked.
  */
 public final class SwarmTls {
-    private final Supplier<List<Bytes>> secrets;
+    private final Certificates certificates;
     private final @Nullable SslContext client;
-    private List<Bytes> known = List.of();
-    private volatile List<DerivedCertificate> derived = List.of();
 
-    public SwarmTls(Supplier<List<Bytes>> secrets) {
-        this.secrets = secrets;
+    public SwarmTls(Supplier<List<Bytes>> secrets, LedgerIdentity identity) {
+        this.certificates = new Certificates(secrets, identity);
         this.client = current().isEmpty() ? null : GrpcUtil.buildSslContextForClient(config());
         if (client != null && client.sessionContext() instanceof OpenSslSessionContext sessions) {
             sessions.setSessionCacheEnabled(false);
@@ -72,28 +70,17 @@ public final class SwarmTls {
                 .build();
     }
 
-    /** Rereads the secrets, and returns an alias for each, starting with the one in use. */
-    public List<String> refresh() {
-        return current().stream().map(DerivedCertificate::alias).toList();
+    /** Checks the secrets and all peers again. Returns whether connections must be reopened. */
+    public boolean refresh() {
+        return certificates.refresh();
     }
 
-    /** Returns whether a key derives from one of the secrets as last read. */
-    boolean accepts(PublicKey key) {
-        for (DerivedCertificate each : derived) {
-            if (each.certificate().getPublicKey().equals(key)) {
-                return true;
-            }
-        }
-        return false;
+    boolean accepts(X509Certificate peer) {
+        return certificates.accepts(peer);
     }
 
-    private synchronized List<DerivedCertificate> current() {
-        List<Bytes> now = List.copyOf(secrets.get());
-        if (!now.equals(known)) {
-            derived = now.stream().map(DerivedCertificate::of).toList();
-            known = now;
-        }
-        return derived;
+    private List<DerivedCertificate> current() {
+        return certificates.presented();
     }
 
     private Optional<DerivedCertificate> find(String alias) {
@@ -145,8 +132,8 @@ public final class SwarmTls {
     private final class CertificateVerifier extends X509ExtendedTrustManager {
         private void check(X509Certificate[] chain) throws CertificateException {
 
-            if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
-                throw new CertificateException("the other side has no key of this swarm");
+            if (chain.length == 0 || !accepts(chain[0])) {
+                throw new CertificateException("the other side has no key of this swarm, or is not admitted");
             }
         }
 

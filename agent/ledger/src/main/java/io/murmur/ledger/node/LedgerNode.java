@@ -38,7 +38,7 @@ public final class LedgerNode implements AutoCloseable {
 
     private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file)
             throws IOException {
-        SwarmTls tls = new SwarmTls(swarm::secrets);
+        SwarmTls tls = new SwarmTls(swarm::secrets, swarm.identity());
         AgentTable agents = new AgentTable(swarm, settings.pacing().replaceAfter());
         node = new NodeContext(
                 settings,

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStep;
@@ -156,7 +157,8 @@ class LedgerBackupIT {
     @Test
     void aLeaderAcknowledgesNothingDuringAHoldAndReleasesAnAbandonedOne() throws IOException {
         try (LedgerCluster cluster = cluster("old", 1, "a");
-                PeerLinks links = new PeerLinks(new SwarmTls(() -> List.of(LedgerCluster.SECRET)).forClient())) {
+                PeerLinks links = new PeerLinks(
+                        new SwarmTls(() -> List.of(LedgerCluster.SECRET), LedgerIdentity.NONE).forClient())) {
             cluster.at("a").put("before", Bytes.NONE).join();
             LedgerPeer leader = cluster.peer("a");
             Function<AdminRequest, PeerReply> ask = request -> links.sendAndWait(

@@ -3,6 +3,7 @@ package io.murmur.ledger.raft;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.SwarmTls;
@@ -55,7 +56,10 @@ class RaftHostIT {
                 new LedgerSettings.Layout(List.of(), 1, 2, 1),
                 LedgerSettings.Pacing.DEFAULT);
         RaftHost host = new RaftHost(
-                settings, peer(port), new SwarmTls(List::of), PeerLinks.service(_ -> new CompletableFuture<>()));
+                settings,
+                peer(port),
+                new SwarmTls(List::of, LedgerIdentity.NONE),
+                PeerLinks.service(_ -> new CompletableFuture<>()));
         host.listen();
         return host;
     }

@@ -17,6 +17,8 @@ public final class LedgerGossip implements Observer {
 
     static final String CARD = PREFIX + "card";
 
+    /** Present while its agent accepts only connections that prove an identity. */
+    static final String IDENTITIES = PREFIX + "identities";
     /** Followed by a shard number. */
     static final String ROOT = PREFIX + "root/";
 

@@ -11,9 +11,11 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.node.LedgerNode;
+import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.telemetry.FeatureSignals;
 import io.murmur.telemetry.LedgerSignals;
@@ -61,6 +63,8 @@ public final class LedgerHost implements AutoCloseable {
             Node node,
             LedgerGossip gossip,
             Supplier<Keyring> keys,
+            OwnerKey owner,
+            PassportAdmission admission,
             @Nullable LedgerSignals signals,
             FeatureSignals lockSignals) {
         this.node = node;
@@ -68,7 +72,7 @@ public final class LedgerHost implements AutoCloseable {
         this.signals = signals;
         this.lockSignals = lockSignals;
         this.roots = new LedgerRoots(node, gossip);
-        this.cards = new LedgerMembers(node, gossip, keys, this::observe);
+        this.cards = new LedgerMembers(node, gossip, keys, owner, admission, this::observe);
         LedgerLog.configure(node.config().log());
         gossip.index().restore(node.view().state());
         try {

@@ -1,15 +1,18 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.security.OwnerKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,15 +41,23 @@ final class LedgerMembers implements LedgerSwarm {
     private final Supplier<Keyring> keys;
     private final Consumer<LedgerEvent> events;
     private final Publisher publisher;
+    private final LedgerAdmission identity;
     private @Nullable Bytes own;
     private long writtenNanos;
 
-    LedgerMembers(Node node, LedgerGossip gossip, Supplier<Keyring> keys, Consumer<LedgerEvent> events) {
+    LedgerMembers(
+            Node node,
+            LedgerGossip gossip,
+            Supplier<Keyring> keys,
+            OwnerKey owner,
+            PassportAdmission admission,
+            Consumer<LedgerEvent> events) {
         this.node = node;
         this.gossip = gossip;
         this.keys = keys;
         this.events = events;
         this.publisher = new Publisher(node);
+        this.identity = new LedgerAdmission(node, owner, admission, this::peerRequiresIdentity);
     }
 
     @Override
@@ -59,6 +70,10 @@ final class LedgerMembers implements LedgerSwarm {
 
     /** Renews the member record. In a tree, its expiry is how other groups detect that this agent is dead. The TTL is so short that renewal follows the monotonic clock, which a wrong wall clock cannot delay. */
     synchronized void tick() {
+        var _ = identity.isRequired()
+                ? publisher.publish(
+                        LedgerGossip.IDENTITIES, Bytes.of(new byte[] {1}), Publisher.ephemeral(node.config(), TREE_TTL))
+                : publisher.withdraw(LedgerGossip.IDENTITIES);
         if (own != null && node.config().hierarchical() && System.nanoTime() - writtenNanos > TREE_TTL.toNanos() / 3) {
             announce(own);
         }
@@ -110,6 +125,16 @@ final class LedgerMembers implements LedgerSwarm {
         return keys.get().encoded().stream()
                 .map(key -> Bytes.of(Base64.getDecoder().decode(key)))
                 .toList();
+    }
+
+    @Override
+    public LedgerIdentity identity() {
+        return identity;
+    }
+
+    private boolean peerRequiresIdentity() {
+        View view = node.view();
+        return gossip.entries(view, LedgerGossip.IDENTITIES).stream().anyMatch(view::isVisible);
     }
 
     @Override

@@ -10,8 +10,9 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.PublicKeyContent;
-import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
@@ -99,7 +100,7 @@ public final class Node implements AutoCloseable {
         CompletableFuture<Void> left = new CompletableFuture<>();
         BackgroundTasks tasks = new BackgroundTasks(store);
         List<Observer> all = new ArrayList<>(observers);
-        all.add(new LeftObserver(left));
+        all.add(Observer.onLeft(() -> left.complete(null)));
         all.add(tasks);
         OpenRequests requests = OpenRequests.none();
         all.addAll(requests.observers());
@@ -358,6 +359,11 @@ public final class Node implements AutoCloseable {
         onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
     }
 
+    /** Reports a refusal to the agent's observers, as its kernel does. */
+    public void refuse(long member, Refusal reason) {
+        onLoop(() -> host.observe(new Refused(member, reason)), new CompletableFuture<>());
+    }
+
     /** Takes a dead member out of service. Completes with whether it is now out of service. */
     public CompletableFuture<Boolean> dismiss(long member) {
         return execute((agent, now) -> agent.dismiss(now, member));
@@ -474,16 +480,6 @@ public final class Node implements AutoCloseable {
         tasks.stop();
         loop.submit(host::stop).syncUninterruptibly();
         host.closePort();
-    }
-
-    /** Completes a future when the agent has left the swarm. */
-    private record LeftObserver(CompletableFuture<Void> left) implements Observer {
-        @Override
-        public void event(Event event) {
-            if (event instanceof Event.LifecycleChanged(Lifecycle lifecycle) && lifecycle == Lifecycle.LEFT) {
-                left.complete(null);
-            }
-        }
     }
 
     /** Returns the agent's name, id and address in human-readable form. */

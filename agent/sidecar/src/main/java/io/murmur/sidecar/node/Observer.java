@@ -1,6 +1,7 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.security.OpenResult;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -30,6 +31,18 @@ public interface Observer {
      * without the envelope.
      */
     default void receiveDropped(int bytes) {}
+
+    /** Returns an observer that runs a task when the agent has left the swarm. */
+    static Observer onLeft(Runnable task) {
+        return new Observer() {
+            @Override
+            public void event(Event event) {
+                if (event instanceof Event.LifecycleChanged(Lifecycle lifecycle) && lifecycle == Lifecycle.LEFT) {
+                    task.run();
+                }
+            }
+        };
+    }
 
     /** Returns an observer that forwards to all of the given ones. */
     static Observer of(List<Observer> observers) {

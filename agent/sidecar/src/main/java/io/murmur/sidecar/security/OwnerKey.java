@@ -25,8 +25,8 @@ public final class OwnerKey implements Signer, VoteSigner {
     /** The length of the secret from which a key pair is derived. */
     public static final int SECRET_BYTES = Ed25519.SECRET_KEY_SIZE;
 
-    static final int PUBLIC_BYTES = Ed25519.PUBLIC_KEY_SIZE;
-    static final int SEAL_BYTES = Ed25519.PUBLIC_KEY_SIZE + Ed25519.SIGNATURE_SIZE;
+    public static final int PUBLIC_BYTES = Ed25519.PUBLIC_KEY_SIZE;
+    public static final int SEAL_BYTES = Ed25519.PUBLIC_KEY_SIZE + Ed25519.SIGNATURE_SIZE;
 
     private final byte[] secret;
     private final byte[] publicKey = new byte[PUBLIC_BYTES];
