@@ -3261,10 +3261,37 @@ paths:
                 $ref: "#/components/schemas/Keys"
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`key-file`: The agent cannot change its keys. `cut`: Agents would be cut off."
+          description: "`key-file`: The agent cannot change its keys. `cut`: Agents would be cut off. `permit`: The change of keys has no valid permit."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`busy`: The agent is busy."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/key-permits:
+    post:
+      operationId: postKey-permits
+      summary: Lets this agent change the swarm's keys. The body is a file that `murmur ca permit` writes.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/KeyPermit"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`permit`: The change of keys has no valid permit."
         default:
           $ref: "#/components/responses/Problem"
   /v1/keys/{id}:
@@ -3294,7 +3321,7 @@ paths:
           description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`cut`: Agents would be cut off."
+          description: "`cut`: Agents would be cut off. `permit`: The change of keys has no valid permit."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`busy`: The agent is busy."
@@ -3326,7 +3353,7 @@ paths:
           description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`cut`: Agents would be cut off."
+          description: "`cut`: Agents would be cut off. `permit`: The change of keys has no valid permit."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`busy`: The agent is busy."
@@ -3359,7 +3386,7 @@ paths:
           description: "`not-found`: Not found."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`cut`: Agents would be cut off."
+          description: "`cut`: Agents would be cut off. `permit`: The change of keys has no valid permit."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`busy`: The agent is busy."
@@ -4142,6 +4169,16 @@ components:
           items:
             type: string
           description: "its key numbers, four hexadecimal digits each; it encrypts with the first and decrypts with any. Empty if it has not published them, which is normal while the swarm has a single key"
+    KeyPermit:
+      description: The agent's permit to change the swarm's keys.
+      type: object
+      required:
+        - untilMillis
+      properties:
+        untilMillis:
+          type: integer
+          format: int64
+          description: "when it expires, in milliseconds since 1970"
     KeySet:
       description: "The live agents that have the same keys, in the same order."
       type: object

@@ -49,7 +49,7 @@ public enum Domain {
     DELEGATION("murmur 2026 v1 delegation"),
     /** A request to exchange a join token for a passport, or to renew one. */
     ENROLMENT("murmur 2026 v1 enrolment"),
-    /** A change of the swarm's keys, without the authority's signature. */
+    /** The authority's permit to change the swarm's keys, without its signature. */
     KEY_CHANGE("murmur 2026 v1 key change"),
     /** The TLS key of an agent of the ledger. */
     LEDGER_KEY("murmur 2026 v1 ledger key");

@@ -5,14 +5,19 @@ import static io.murmur.sidecar.http.ProblemKind.CONFIGURATION;
 import static io.murmur.sidecar.http.ProblemKind.CUT;
 import static io.murmur.sidecar.http.ProblemKind.KEY_FILE;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.http.ProblemKind.PERMIT;
 
 import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.protocol.roster.Member;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.admin.OperationDocuments.KeyPermitDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.admin.OperationDocuments.ReloadDocument;
+import io.murmur.sidecar.authority.KeyPermit;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.gather.GatherRequest;
@@ -83,27 +88,47 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
                         .role(AccessRole.ADMIN)
                         .summary("Generates a key and distributes it to all agents.")
                         .responds(KeysDocument.class)
-                        .problems(KEY_FILE, CUT, BUSY),
+                        .problems(KEY_FILE, CUT, PERMIT, BUSY),
+                Route.post("/v1/key-permits", request -> permit(request.body()))
+                        .role(AccessRole.ADMIN)
+                        .summary(
+                                "Lets this agent change the swarm's keys. The body is a file that `murmur ca permit` writes.")
+                        .binaryRequestBody()
+                        .responds(KeyPermitDocument.class)
+                        .problems(PERMIT),
                 Route.put("/v1/keys/{id}", request -> keys(KeyringStep.SHARE, request, operations.keys()::share))
                         .role(AccessRole.ADMIN)
                         .summary("Distributes a key from this agent's key file to all agents.")
                         .responds(KeysDocument.class)
-                        .problems(NOT_FOUND, CUT, BUSY),
+                        .problems(NOT_FOUND, CUT, PERMIT, BUSY),
                 Route.put("/v1/keys/{id}/use", request -> keys(KeyringStep.USE, request, operations.keys()::use))
                         .role(AccessRole.ADMIN)
                         .summary("Makes all agents encrypt with a key. Every agent must already have it.")
                         .responds(KeysDocument.class)
-                        .problems(NOT_FOUND, CUT, BUSY),
+                        .problems(NOT_FOUND, CUT, PERMIT, BUSY),
                 Route.delete("/v1/keys/{id}", request -> keys(KeyringStep.REMOVE, request, operations.keys()::remove))
                         .role(AccessRole.ADMIN)
                         .summary("Removes a key from all agents. No agent may still encrypt with it.")
                         .responds(KeysDocument.class)
-                        .problems(NOT_FOUND, CUT, BUSY));
+                        .problems(NOT_FOUND, CUT, PERMIT, BUSY));
     }
 
     private ApiResponse reload() throws ApiException {
         try {
             return ApiResponse.json(200, ReloadDocument.of(operations.reload().run()));
+        } catch (OperationException e) {
+            throw toApiException(e);
+        }
+    }
+
+    private ApiResponse permit(byte[] body) throws ApiException {
+        try {
+            KeyPermit permit = SwarmFile.KEY_PERMIT.parse(new String(body, StandardCharsets.UTF_8));
+            operations.keys().permit(permit);
+            return ApiResponse.json(200, new KeyPermitDocument(permit.untilMillis()));
+        } catch (SwarmFileException e) {
+            throw new ApiException(
+                    Problem.badRequest("the body must be a file written by `murmur ca permit`: " + e.getMessage()));
         } catch (OperationException e) {
             throw toApiException(e);
         }
@@ -167,6 +192,7 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
             case UNKNOWN_KEY -> NOT_FOUND;
             case BUSY -> BUSY;
             case CUT -> CUT;
+            case PERMIT -> PERMIT;
         };
         return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
     }

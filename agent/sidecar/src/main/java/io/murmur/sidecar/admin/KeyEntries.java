@@ -7,17 +7,17 @@ import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.publish.PublishedIndex;
 import io.murmur.sidecar.publish.PublishedIndex.Item;
 import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** The key plans that agents have issued. Thread-safe. */
 public final class KeyEntries implements Observer {
     static final String PLAN = OwnedName.RESERVED + "keyring";
 
-    private static final Comparator<Item<KeyPlan>> BY_AGE =
-            Comparator.<Item<KeyPlan>>comparingLong(Item::version).thenComparing(Item::owner, Long::compareUnsigned);
+    private static final Comparator<Item<IssuedPlan>> BY_AGE =
+            Comparator.<Item<IssuedPlan>>comparingLong(Item::version).thenComparing(Item::owner, Long::compareUnsigned);
 
-    private final PublishedIndex<KeyPlan> plans =
-            new PublishedIndex<>(PLAN::equals, (_, entry) -> KeyPlan.read(entry.value()), (_, _, _) -> {});
+    private final PublishedIndex<IssuedPlan> plans =
+            new PublishedIndex<>(PLAN::equals, (_, entry) -> IssuedPlan.read(entry.value()), (_, _, _) -> {});
 
     void restore(State state) {
         plans.restore(state);
@@ -28,9 +28,8 @@ public final class KeyEntries implements Observer {
         plans.event(event);
     }
 
-    /** Returns the newest plan, or null if there is none. */
-    @Nullable
-    KeyPlan plan() {
-        return plans.items().max(BY_AGE).map(Item::value).orElse(null);
+    /** Returns each agent's last plan, the newest first. */
+    List<Item<IssuedPlan>> plans() {
+        return plans.items().sorted(BY_AGE.reversed()).toList();
     }
 }

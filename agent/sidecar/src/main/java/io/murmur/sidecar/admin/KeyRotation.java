@@ -2,11 +2,14 @@ package io.murmur.sidecar.admin;
 
 import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.hierarchical.facts.MemberFacts;
+import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.admin.OperationException.Reason;
+import io.murmur.sidecar.authority.KeyPermit;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.health.Trouble;
@@ -23,6 +26,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +47,12 @@ public final class KeyRotation implements Feature {
     private final Publisher publisher;
     private final FactPublisher facts;
     private final SwarmKeys swarm;
+    private final KeyPermits permits;
+    /** The version of the last plan that was reported as refused. */
+    private long refused;
 
-    public KeyRotation(ConfigSource source, ActiveKeys keys, KeyEntries entries) {
+    public KeyRotation(
+            ConfigSource source, ActiveKeys keys, KeyEntries entries, LongFunction<@Nullable Revocation> revocations) {
         this.node = keys.node();
         this.source = source;
         this.keys = keys;
@@ -52,6 +60,7 @@ public final class KeyRotation implements Feature {
         this.publisher = new Publisher(node);
         this.facts = new FactPublisher(node);
         this.swarm = new SwarmKeys(keys);
+        this.permits = new KeyPermits(node.config().security(), node.self().id(), revocations);
         entries.restore(node.view().state());
     }
 
@@ -63,6 +72,34 @@ public final class KeyRotation implements Feature {
     /** Returns the keys of all agents. */
     public SwarmKeys swarm() {
         return swarm;
+    }
+
+    /** Lets this agent issue the steps of a rotation, in a swarm whose authority controls them. */
+    public void permit(KeyPermit permit) throws OperationException {
+        permits.install(permit);
+    }
+
+    /** Returns the newest plan that its author was allowed to issue, or null. */
+    private @Nullable KeyPlan plan() {
+        // An older plan must not take the place of a revoked agent's, or the keys would roll back.
+        return entries.plans().stream()
+                .filter(permits::allows)
+                .findFirst()
+                .filter(issued -> !permits.isRevoked(issued))
+                .map(issued -> issued.value().plan())
+                .orElse(null);
+    }
+
+    /** Reports the newest plan once, if it would change this agent's keys without a permit. */
+    private void reportRefusal() {
+        entries.plans().stream()
+                .findFirst()
+                .filter(newest -> newest.version() != refused && !permits.allows(newest))
+                .filter(newest -> !newest.value().plan().applyTo(keys.ring()).equals(keys.ring()))
+                .ifPresent(newest -> {
+                    refused = newest.version();
+                    node.refuse(newest.owner(), Refusal.KEY_CHANGE);
+                });
     }
 
     /** Generates a key, distributes it to all agents, and returns its number. */
@@ -149,7 +186,7 @@ public final class KeyRotation implements Feature {
     /** Returns this agent's keys as a successor of the swarm's newest plan. Throws if it could not apply that plan. */
     private KeyPlan currentPlan() throws OperationException {
         tick();
-        KeyPlan newest = entries.plan();
+        KeyPlan newest = plan();
         if (newest != null && !newest.applyTo(keys.ring()).equals(keys.ring())) {
             throw new OperationException(
                     Reason.KEY_FILE,
@@ -190,9 +227,10 @@ public final class KeyRotation implements Feature {
     }
 
     private void publishPlan(KeyPlan plan) throws OperationException {
+        Bytes value = new IssuedPlan(plan, permits.require()).encode();
         try {
             Outcome outcome = publisher
-                    .writeOnce(KeyEntries.PLAN, Bytes.of(plan.encode()), Lifetime.FOREVER)
+                    .writeOnce(KeyEntries.PLAN, value, Lifetime.FOREVER)
                     .join();
             if (outcome instanceof Outcome.Rejected(WriteRejection reason)) {
                 throw new OperationException(Reason.BUSY, "the agent cannot accept writes: " + reason);
@@ -207,7 +245,8 @@ public final class KeyRotation implements Feature {
     @Override
     public void tick() {
         synchronized (keys) {
-            KeyPlan plan = entries.plan();
+            reportRefusal();
+            KeyPlan plan = plan();
             String problem = plan == null ? "" : adopt(plan);
             if (problem.isEmpty()) {
                 node.troubles().clear(Trouble.KEYRING, "this agent has the swarm's keys again");
@@ -222,7 +261,7 @@ public final class KeyRotation implements Feature {
         synchronized (keys) {
             List<Integer> numbers = keys.ring().keyIds();
             // A swarm that has only ever had one key needs no entry for each agent.
-            boolean needed = entries.plan() != null || numbers.size() > 1 || facts.current(FactNames.KEYS) != null;
+            boolean needed = plan() != null || numbers.size() > 1 || facts.current(FactNames.KEYS) != null;
             return needed
                     ? facts.publish(FactNames.KEYS, MemberFacts.encodeKeys(numbers))
                     : CompletableFuture.completedFuture(null);

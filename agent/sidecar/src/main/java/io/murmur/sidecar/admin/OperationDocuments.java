@@ -61,6 +61,13 @@ public final class OperationDocuments {
     }
 
     /**
+     * The agent's permit to change the swarm's keys.
+     *
+     * @param untilMillis when it expires, in milliseconds since 1970
+     */
+    public record KeyPermitDocument(long untilMillis) {}
+
+    /**
      * The live agents that have the same keys, in the same order.
      *
      * @param keys their key numbers; empty for the agents that have not published them

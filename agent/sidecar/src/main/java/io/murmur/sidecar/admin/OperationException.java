@@ -15,7 +15,9 @@ public final class OperationException extends Exception {
         /** The agent cannot accept writes at present. */
         BUSY,
         /** The change would cut off other agents. */
-        CUT
+        CUT,
+        /** The authority has not permitted this agent to change the keys. */
+        PERMIT
     }
 
     OperationException(Reason reason, String message) {

@@ -1,9 +1,12 @@
 package io.murmur.sidecar.admin;
 
 import io.murmur.config.Config;
+import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The changes that an operator can make to a running agent. */
 public record Operations(Reload reload, KeyRotation keys) {
@@ -12,12 +15,18 @@ public record Operations(Reload reload, KeyRotation keys) {
      *
      * @param ring the keyring that the agent started with
      * @param entries must have observed the agent since it started
+     * @param revocations finds the revocation of an agent
      * @param check throws {@link IllegalArgumentException} if an agent could not start on this host with a
      *     configuration
      */
     public static Operations of(
-            Node node, Keyring ring, ConfigSource source, KeyEntries entries, Consumer<Config> check) {
+            Node node,
+            Keyring ring,
+            ConfigSource source,
+            KeyEntries entries,
+            LongFunction<@Nullable Revocation> revocations,
+            Consumer<Config> check) {
         ActiveKeys live = new ActiveKeys(node, ring);
-        return new Operations(new Reload(source, live, check), new KeyRotation(source, live, entries));
+        return new Operations(new Reload(source, live, check), new KeyRotation(source, live, entries, revocations));
     }
 }

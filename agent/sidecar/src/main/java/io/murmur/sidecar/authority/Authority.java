@@ -72,6 +72,12 @@ public final class Authority {
         return unsigned.signed(key.sign(unsigned.subject(hasher)));
     }
 
+    /** Permits an agent to change the swarm's keys. */
+    public KeyPermit permit(long agent, Duration lifetime) {
+        long now = clock.millis();
+        return new KeyPermit(agent, now - CLOCK_SKEW.toMillis(), now + lifetime.toMillis(), Bytes.NONE).signedBy(key);
+    }
+
     /** Signs an epoch, which makes it a trust anchor for certificates. */
     public SignedEpoch sign(Epoch epoch) {
         return new SignedEpoch(epoch, key.sign(SignedEpoch.subject(epoch, hasher)));

@@ -84,6 +84,13 @@ public final class SwarmFile<T> {
             Revocation::encode,
             (bytes, hasher) -> Revocation.read(bytes));
 
+    /** The authority's permit for an agent to change the swarm's keys. */
+    public static final SwarmFile<KeyPermit> KEY_PERMIT = new SwarmFile<>(
+            "KEY PERMIT",
+            "Lets one agent change the keys of its swarm. At that agent: murmur keys permit FILE",
+            KeyPermit::encode,
+            (bytes, hasher) -> KeyPermit.read(bytes));
+
     /** A voter set signed by the authority: the first one, a replacement or a checkpoint. */
     public static final SwarmFile<SignedEpoch> FOUNDING = new SwarmFile<>(
             "FOUNDING",

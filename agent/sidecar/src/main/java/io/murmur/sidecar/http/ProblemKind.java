@@ -52,6 +52,10 @@ public enum ProblemKind {
             409,
             "Agents would be cut off",
             "The change would leave some live agents without a key in common with the others."),
+    PERMIT(
+            409,
+            "The change of keys has no valid permit",
+            "With an authority and `security.envelopeMin: 3`, only an agent with a permit changes the swarm's keys."),
     HELD(409, "The lock is held", "Other sessions held all its permits until `wait` elapsed."),
     IN_USE(409, "The ledger is in use", "A restore without `replace` requires a ledger without keys or sessions."),
     COMPACTED(

@@ -116,7 +116,8 @@ final class Features {
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
         Counts counts = new Counts(node, entries);
-        Operations operations = Operations.of(node, keyring, source, keyEntries, Preflight::check);
+        Operations operations =
+                Operations.of(node, keyring, source, keyEntries, admission.revocations()::get, Preflight::check);
 
         Registrations registrations = add(new Registrations(node, catalogue, signals));
         if (node.config().hierarchical()) {
@@ -132,7 +133,7 @@ final class Features {
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));
-        LedgerHost ledger = startLedger(node, operations, telemetry);
+        LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ChoiceRoutes(node, tags));
@@ -155,7 +156,8 @@ final class Features {
         return new Handles(operations, services, registrations, dns, ledger);
     }
 
-    private @Nullable LedgerHost startLedger(Node node, Operations operations, @Nullable AgentTelemetry telemetry) {
+    private @Nullable LedgerHost startLedger(
+            Node node, Store store, Operations operations, @Nullable AgentTelemetry telemetry) {
         if (ledgerGossip == null) {
             return null;
         }
@@ -163,6 +165,8 @@ final class Features {
                 node,
                 ledgerGossip,
                 operations.keys()::ring,
+                store.owner(),
+                admission,
                 telemetry == null ? null : telemetry.ledger(node.config().telemetry()),
                 telemetry == null ? FeatureSignals.NONE : telemetry.features());
     }

@@ -3,6 +3,7 @@ package io.murmur.sidecar.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.security.Keyring;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class KeyPlanTest {
@@ -46,6 +48,18 @@ class KeyPlanTest {
         KeyPlan removed = KeyPlan.of(List.of(Keyring.keyId(NEW)), used);
         assertEquals(ring(NEW), sent(removed).applyTo(ring(NEW, OLD)));
         assertEquals(old, sent(removed).applyTo(old), "it cannot open the new one any more, and keeps what it has");
+    }
+
+    @Test
+    void aPermittedPlanHasItsPermitFirstAndAnotherStaysInTheReleasedFormat() {
+        String plan = "01" + "01" + "1a2b00" + "00";
+        String permit = "01" + "000000000000000a" + "0000000000000001" + "0000000000000002" + "07".repeat(64);
+        byte[] bytes = HexFormat.of().parseHex("02" + permit + plan);
+        IssuedPlan read = Objects.requireNonNull(IssuedPlan.read(bytes));
+        assertEquals(List.of(0x1a2b), read.plan().numbers());
+        assertTrue(Objects.requireNonNull(read.permit()).covers(10, 1));
+        assertEquals(Bytes.of(bytes), read.encode());
+        assertEquals(Bytes.of(HexFormat.of().parseHex(plan)), new IssuedPlan(read.plan(), null).encode());
     }
 
     @Test

@@ -1,14 +1,17 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.sidecar.admin.OperationDocuments.KeyHolderDocument;
+import io.murmur.sidecar.admin.OperationDocuments.KeyPermitDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeySetDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +29,8 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur keys add", "  murmur keys use 3c4d", "  murmur keys remove 1a2b"},
-        subcommands = {KeysCommand.Add.class, KeysCommand.Use.class, KeysCommand.Remove.class})
+        subcommands = {KeysCommand.Permit.class, KeysCommand.Add.class, KeysCommand.Use.class, KeysCommand.Remove.class
+        })
 public final class KeysCommand extends ApiCommand {
     @Mixin
     private final GatherOptions options = new GatherOptions();
@@ -55,6 +59,27 @@ public final class KeysCommand extends ApiCommand {
             table.row(agent.name(), agent.id(), agent.status(), text(agent.keys()));
         }
         table.print(out);
+    }
+
+    @Command(
+            name = "permit",
+            description = {
+                "Let this agent change the keys, until the permit expires or the agent restarts.",
+                "A swarm with an authority and envelopeMin: 3 requires this before the other steps."
+            })
+    static final class Permit extends ApiCommand {
+        @Parameters(paramLabel = "FILE", description = "The output of `murmur ca permit`.")
+        private Path file = Path.of("");
+
+        @Override
+        public Integer call() {
+            show(
+                    client().post("/v1/key-permits", content(file)),
+                    KeyPermitDocument.class,
+                    (permit, out) ->
+                            out.println("this agent may change the keys until " + Display.time(permit.untilMillis())));
+            return 0;
+        }
     }
 
     /** One step of a rotation. It succeeds once every live agent has applied it. */

@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
             PassportCommands.Issue.class,
             VoterSetCommands.Found.class,
             VoterSetCommands.Checkpoint.class,
-            PassportCommands.Revoke.class
+            PassportCommands.Revoke.class,
+            PermitCommand.class
         })
 public final class CaCommand implements Runnable {
     @Spec
