@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exposes a simulated swarm to the checkers.
+ * Exposes a simulated swarm to the checkers. An agent that is not honest has no state or roster, and sends nothing.
  *
  * @param disturbed supplies the round of the last disturbance
  */
@@ -46,13 +46,13 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     @Override
     public @Nullable State state(int agent) {
         Agent seen = swarm.agent(agent);
-        return seen == null ? null : seen.state();
+        return seen == null || !swarm.honest(agent) ? null : seen.state();
     }
 
     @Override
     public @Nullable Roster roster(int agent) {
         Agent seen = swarm.agent(agent);
-        return seen == null ? null : seen.roster();
+        return seen == null || !swarm.honest(agent) ? null : seen.roster();
     }
 
     @Override
@@ -65,7 +65,7 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
 
     @Override
     public int sent(int agent) {
-        return swarm.sent(agent);
+        return swarm.honest(agent) ? swarm.sent(agent) : 0;
     }
 
     @Override

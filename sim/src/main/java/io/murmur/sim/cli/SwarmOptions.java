@@ -2,6 +2,7 @@ package io.murmur.sim.cli;
 
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.report.ProgressBar;
 import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Options;
@@ -97,6 +98,31 @@ final class SwarmOptions {
     @Nullable
     Double chaos;
 
+    @Option(
+            names = "--liars",
+            paramLabel = "SHARE",
+            description =
+                    "Fraction of the agents that are Byzantine, from 0 to below 1: in the scenario's lie faults, or"
+                            + " else throughout the run.")
+    @Nullable
+    Double liars;
+
+    @Option(
+            names = "--behaviour",
+            paramLabel = "KIND",
+            description = "What liars do: silent, hiding, accusing, flooding, colluding, impersonating, usurping,"
+                    + " inventing, forging, all or tampering. Default: the scenario's, or hiding.")
+    @Nullable
+    Behaviour behaviour;
+
+    @Option(
+            names = "--pair-keys",
+            arity = "0..1",
+            paramLabel = "BOOLEAN",
+            description = "Whether pair keys prove the sender of each datagram. Default: the scenario's, or false.")
+    @Nullable
+    Boolean pairKeys;
+
     @Option(names = "--seed", paramLabel = "S", description = "Random seed. Default 1, or the scenario's.")
     @Nullable
     Long seed;
@@ -147,6 +173,9 @@ final class SwarmOptions {
         }
         if (chaos != null && !(chaos > 0 && chaos <= 1)) {
             throw usageError("--chaos " + chaos + " must be above 0 and at most 1");
+        }
+        if (liars != null && !(liars >= 0 && liars < 1)) {
+            throw usageError("--liars " + liars + " must be at least 0 and below 1");
         }
         if (shardSize < 0) {
             throw usageError("--partition-size " + shardSize + " is negative");
@@ -206,10 +235,12 @@ final class SwarmOptions {
         return shaped(update);
     }
 
-    /** Applies {@code --bootstrap} and {@code --topology}. */
+    /** Applies the options for the bootstrap, the topology, pair keys and liars. */
     private Scenario shaped(Scenario base) {
         Scenario started = bootstrap == null ? base : base.withBootstrap(bootstrap);
-        return topology == null ? started : started.withTopology(topology);
+        Scenario built = topology == null ? started : started.withTopology(topology);
+        Scenario keyed = pairKeys == null ? built : built.withPairKeys(pairKeys);
+        return liars == null && behaviour == null ? keyed : keyed.withLiars(liars, behaviour);
     }
 
     private Scenario adapted(Scenario read, @Nullable Integer agents) {
@@ -231,6 +262,9 @@ final class SwarmOptions {
         putIfSet(given, "timing", timing);
         putIfSet(given, "loss", loss);
         putIfSet(given, "chaos", chaos);
+        putIfSet(given, "liars", liars);
+        putIfSet(given, "behaviour", behaviour);
+        putIfSet(given, "pair-keys", pairKeys);
         putIfSet(given, "until", end);
         return given;
     }
@@ -245,12 +279,23 @@ final class SwarmOptions {
         timing = timing == null ? read(earlier, "timing", word -> TimingKind.valueOf(constant(word))) : timing;
         loss = loss == null ? read(earlier, "loss", Double::valueOf) : loss;
         chaos = chaos == null ? read(earlier, "chaos", Double::valueOf) : chaos;
+        liars = liars == null ? read(earlier, "liars", Double::valueOf) : liars;
+        behaviour =
+                behaviour == null ? read(earlier, "behaviour", word -> Behaviour.valueOf(constant(word))) : behaviour;
+        pairKeys = pairKeys == null ? read(earlier, "pair-keys", SwarmOptions::flag) : pairKeys;
         end = end == null ? read(earlier, "until", word -> Options.End.valueOf(constant(word))) : end;
     }
 
     private static <T> @Nullable T read(Map<String, String> earlier, String option, Function<String, T> parser) {
         String value = earlier.get(option);
         return value == null ? null : parser.apply(value);
+    }
+
+    private static boolean flag(String word) {
+        if (!word.equals("true") && !word.equals("false")) {
+            throw new IllegalArgumentException("expected true or false, not " + word);
+        }
+        return Boolean.parseBoolean(word);
     }
 
     private static String constant(String word) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a sweep and prints its table once: after the last run, or on an interrupt. */
 final class SweepRun {
-    private static final List<String> SCENARIO_OPTIONS = List.of("agents", "fanout", "topology", "timing", "loss");
+    private static final List<String> SCENARIO_OPTIONS =
+            List.of("agents", "fanout", "topology", "timing", "loss", "liars", "behaviour", "pair-keys");
 
     private final SwarmOptions swarm;
     private final PrintWriter out;

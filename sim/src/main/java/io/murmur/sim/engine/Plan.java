@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions the initial network conditions
  * @param start the state in which the initial agents of a tree start
  * @param facts the facts that are in place if they start elected
+ * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  */
 public record Plan(
         int agents,
@@ -32,7 +33,8 @@ public record Plan(
         int shardSize,
         NetworkConditions conditions,
         Start start,
-        FactPlan facts) {
+        FactPlan facts,
+        int pairsMax) {
     /** The default number of agents per shard. Their working set fits in one core's cache. */
     private static final int SHARD_SIZE_DEFAULT = 4_096;
 
@@ -48,6 +50,25 @@ public record Plan(
         FORMED,
         /** The tree has long been at rest: it has its leaders, leases, reports and directories. */
         ELECTED
+    }
+
+    /** The assignment of agents to shards of equal size. */
+    record Layout(int agents, int shardSize) {
+        int shards() {
+            return (agents + shardSize - 1) / shardSize;
+        }
+
+        int shardOf(int agent) {
+            return agent / shardSize;
+        }
+
+        int first(int shard) {
+            return shard * shardSize;
+        }
+
+        int count(int shard) {
+            return Math.min(shardSize, agents - first(shard));
+        }
     }
 
     public Plan {
@@ -81,7 +102,18 @@ public record Plan(
                 shardSize,
                 conditions,
                 Start.FORMED,
-                FactPlan.NONE);
+                FactPlan.NONE,
+                0);
+    }
+
+    /** Returns a copy in which each agent retains up to {@code max} pair keys. */
+    public Plan withPairs(int max) {
+        return new Plan(
+                agents, capacity, settings, hierarchy, timing, seed, threads, shardSize, conditions, start, facts, max);
+    }
+
+    Layout layout() {
+        return new Layout(capacity, shardSize);
     }
 
     /** Returns the default shard size for a swarm. It grows with the swarm to limit the number of shard pairs. */

@@ -3,6 +3,8 @@ package io.murmur.sim.engine;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.merkle.Hash;
@@ -29,7 +31,8 @@ final class Shard implements Host {
     private static final int GENERATION_SHIFT = 24;
     private static final int LOCAL_MASK = (1 << GENERATION_SHIFT) - 1;
 
-    private final Layout layout;
+    private final Plan plan;
+    private final Plan.Layout layout;
     private final int index;
     private final int first;
     private final Timing timing;
@@ -54,33 +57,15 @@ final class Shard implements Host {
     /** Null until an agent in this shard is paused. */
     private @Nullable PausedAgents pausedAgents;
     /** Null until an agent in this shard becomes Byzantine. */
-    private @Nullable DatagramTamperer tamperer;
+    private @Nullable Interceptor @Nullable [] interceptors;
 
     private Worker worker;
     private int current;
     private long nowNanos;
 
-    /** The assignment of agents to shards of equal size. */
-    record Layout(int agents, int shardSize) {
-        int shards() {
-            return (agents + shardSize - 1) / shardSize;
-        }
-
-        int shardOf(int agent) {
-            return agent / shardSize;
-        }
-
-        int first(int shard) {
-            return shard * shardSize;
-        }
-
-        int count(int shard) {
-            return Math.min(shardSize, agents - first(shard));
-        }
-    }
-
-    Shard(Layout layout, int index, int slots, Timing timing, EventSink sink, Worker worker) {
-        this.layout = layout;
+    Shard(Plan plan, int index, int slots, Timing timing, EventSink sink, Worker worker) {
+        this.plan = plan;
+        this.layout = plan.layout();
         this.index = index;
         this.first = layout.first(index);
         this.timing = timing;
@@ -115,12 +100,8 @@ final class Shard implements Host {
                 counters,
                 timers,
                 pausedAgents,
-                liars(),
+                interceptors,
                 ShardSnapshot.inFlight(queues));
-    }
-
-    private DatagramTamperer.@Nullable Snapshot liars() {
-        return tamperer == null ? null : tamperer.snapshot();
     }
 
     /** Restores the state of a shard with the same agents. */
@@ -133,7 +114,7 @@ final class Shard implements Host {
         counters = image.counters();
         timers = image.timers();
         pausedAgents = image.paused();
-        tamperer = image.liars() == null ? null : new DatagramTamperer(image.liars());
+        interceptors = image.interceptors();
         for (ShardSnapshot.QueueContents inFlight : image.inFlight()) {
             queues[inFlight.slot()][inFlight.target()] = new DatagramQueue(worker.pool, worker.cache, inFlight);
         }
@@ -332,6 +313,14 @@ final class Shard implements Host {
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
+        if (provesSenders() && DatagramLayout.sender(bytes, offset) != Population.id(plan.seed(), sender)) {
+            observe(new Refused(Population.id(plan.seed(), sender), Refusal.IMPERSONATION));
+            return;
+        }
+        Interceptor interceptor = interceptors == null ? null : interceptors[local];
+        if (interceptor != null) {
+            interceptor.onReceive(new Interceptor.Port(this, agent), Population.address(sender), bytes, offset, length);
+        }
         agent.receive(now, Population.address(sender), sentMillis, bytes, offset, length);
     }
 
@@ -378,15 +367,10 @@ final class Shard implements Host {
         }
     }
 
-    /** Makes an agent Byzantine, or honest again. */
-    void setByzantine(int local, boolean lies, long seed) {
-        tamperer = tamperer == null ? new DatagramTamperer(DatagramTamperer.Snapshot.none(seed)) : tamperer;
-        tamperer.setByzantine(local, lies);
-    }
-
-    /** Returns the number of forgeries that this shard's agents have sent. */
-    long forgeries() {
-        return tamperer == null ? 0 : tamperer.forgeries();
+    /** Passes an agent's datagrams through an interceptor, or through none again. */
+    void intercept(int local, @Nullable Interceptor interceptor) {
+        interceptors = interceptors == null ? new Interceptor[agents.length] : interceptors;
+        interceptors[local] = interceptor;
     }
 
     // --- outputs ----------------------------------------------------------------------------------------------------
@@ -398,11 +382,18 @@ final class Shard implements Host {
     }
 
     @Override
-    public void send(Address to, DatagramWriter honest) {
-        Agent sender = agents[current];
-        DatagramWriter datagram = tamperer != null && sender != null && tamperer.isByzantine(current)
-                ? tamperer.tamper(honest, sender, sent[current], nowNanos)
-                : honest;
+    public void send(Address to, DatagramWriter datagram) {
+        bytesSent[current] += datagram.length();
+        Interceptor interceptor = interceptors == null ? null : interceptors[current];
+        if (interceptor == null) {
+            transmit(to, datagram);
+        } else {
+            interceptor.onSend(new Interceptor.Port(this, Objects.requireNonNull(agents[current])), to, datagram);
+        }
+    }
+
+    /** Passes a datagram of the current agent to the network. */
+    void transmit(Address to, DatagramWriter datagram) {
         counters.sent++;
         counters.families[DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length())]++;
         counters.bytesSent += datagram.length();
@@ -414,7 +405,6 @@ final class Shard implements Host {
             timing.send(this, receiver, datagram);
         }
         sent[current]++;
-        bytesSent[current] += honest.length();
         payloads[current] += datagram.carriesEntries() ? 1 : 0;
         counters.entryDatagrams += datagram.namesEntries() ? 1 : 0;
     }
@@ -442,6 +432,11 @@ final class Shard implements Host {
     @Override
     public void schedule(long delayNanos, long token) {
         timing.schedule(this, delayNanos, token);
+    }
+
+    @Override
+    public boolean provesSenders() {
+        return plan.pairsMax() > 0;
     }
 
     @Override

@@ -19,6 +19,7 @@ final class ShardCounters {
     long entryDatagrams;
 
     long lost;
+    long lies;
     long posted;
 
     private long fingerprint;
@@ -61,6 +62,7 @@ final class ShardCounters {
         bytesSent += other.bytesSent;
         entryDatagrams += other.entryDatagrams;
         lost += other.lost;
+        lies += other.lies;
         fingerprint += other.fingerprint;
     }
 

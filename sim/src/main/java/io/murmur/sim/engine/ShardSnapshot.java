@@ -19,7 +19,7 @@ record ShardSnapshot(
         ShardCounters counters,
         TimingWheel timers,
         @Nullable PausedAgents paused,
-        DatagramTamperer.@Nullable Snapshot liars,
+        @Nullable Interceptor @Nullable [] interceptors,
         List<QueueContents> inFlight) {
     /**
      * The contents of a datagram queue.

@@ -17,7 +17,7 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -34,7 +34,7 @@ public final class Swarm implements AutoCloseable {
 
     private final Plan plan;
     private final Population population;
-    private final Shard.Layout layout;
+    private final Plan.Layout layout;
     private final Shard[] shards;
     private final ChunkPool chunks = new ChunkPool();
     private final WorkerPool workers;
@@ -46,6 +46,7 @@ public final class Swarm implements AutoCloseable {
     /** Null unless datagrams are timestamped. */
     private @Nullable Clocks clocks;
 
+    private BitSet dishonest = new BitSet();
     private NetworkConditions conditions;
     /** The interval in which the current scenario started. */
     private long startRound;
@@ -55,7 +56,7 @@ public final class Swarm implements AutoCloseable {
         this.plan = plan;
         conditions = plan.conditions();
         population = new Population(plan.seed(), plan.conditions().regions());
-        layout = new Shard.Layout(plan.capacity(), plan.shardSize());
+        layout = plan.layout();
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
             case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions());
@@ -64,7 +65,7 @@ public final class Swarm implements AutoCloseable {
         workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, chunks);
         for (int i = 0; i < shards.length; i++) {
             EventSink sink = sinks.open(layout.first(i), layout.count(i));
-            shards[i] = new Shard(layout, i, timing.slots(), timing, sink, workers.caller());
+            shards[i] = new Shard(plan, i, timing.slots(), timing, sink, workers.caller());
         }
         timing.attach(shards, workers);
         seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
@@ -182,14 +183,24 @@ public final class Swarm implements AutoCloseable {
         });
     }
 
-    /** Makes an agent Byzantine, so that its host tampers with what it sends, or honest again. */
-    public void setByzantine(int index, boolean lies) {
-        shardOf(index).setByzantine(localIndex(index), lies, mix(plan.seed(), 0x11E5));
+    /** Makes an agent Byzantine or, with null, lets it follow the protocol again. */
+    public void intercept(int index, @Nullable Interceptor interceptor) {
+        shardOf(index).intercept(localIndex(index), interceptor);
     }
 
-    /** Returns the number of forgeries that Byzantine agents have sent. */
-    public long forgeries() {
-        return Arrays.stream(shards).mapToLong(Shard::forgeries).sum();
+    /** Lets a Byzantine agent send datagrams of its own, unless it is stopped or paused. */
+    public void act(int index, Consumer<Interceptor.Port> action) {
+        command(index, agent -> action.accept(new Interceptor.Port(shardOf(index), agent)));
+    }
+
+    /** Excludes an agent from the {@linkplain #honest honest} ones, for good. */
+    public void markDishonest(int index) {
+        dishonest.set(index);
+    }
+
+    /** Returns whether guarantees apply to an agent. Safe to call from an event sink. */
+    public boolean honest(int index) {
+        return !dishonest.get(index);
     }
 
     /** Fills or frees an agent's disk. Nothing is persisted while it is full. */
@@ -200,10 +211,12 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
-    /** Delivers a datagram that no agent sent. */
+    /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
     public void inject(int index, int allegedSender, byte[] bytes) {
         Address from = Population.address(allegedSender);
-        command(index, agent -> agent.receive(nowNanos(), from, bytes, 0, bytes.length));
+        if (plan.pairsMax() == 0) {
+            command(index, agent -> agent.receive(nowNanos(), from, bytes, 0, bytes.length));
+        }
     }
 
     /** Stops an agent without notifying its peers. */
@@ -410,16 +423,18 @@ public final class Swarm implements AutoCloseable {
     record Globals(
             NetworkConditions conditions,
             long startRound,
+            BitSet dishonest,
             @Nullable Clocks clocks) {}
 
     Globals globals() {
-        return new Globals(conditions, startRound, clocks);
+        return new Globals(conditions, startRound, dishonest, clocks);
     }
 
     void globals(Globals kept) {
         conditions = kept.conditions;
         timing.conditions(conditions);
         startRound = kept.startRound;
+        dishonest = kept.dishonest;
         clocks = kept.clocks;
         for (Shard shard : shards) {
             shard.setClocks(kept.clocks);

@@ -53,6 +53,11 @@ public final class SwarmCounters {
         return counters.lost;
     }
 
+    /** Returns the number of datagrams that Byzantine agents forged, altered or withheld. */
+    public long lies() {
+        return counters.lies;
+    }
+
     /** Returns the number of complete entries received, whether or not they were applied. */
     public long payloads() {
         return events(EventKind.ENTRY_APPLIED) + events(EventKind.ENTRY_IGNORED);

@@ -11,6 +11,9 @@ final class FaultDescriptions {
 
     /** Returns the rounds in which a fault was active. */
     static String when(Fault fault) {
+        if (fault.isPermanent()) {
+            return "from round " + fault.from();
+        }
         return fault.to() - fault.from() > 1
                 ? "rounds " + fault.from() + " to " + (fault.to() - 1)
                 : "round " + fault.from();
@@ -37,7 +40,11 @@ final class FaultDescriptions {
             case Fault.Sleep _ -> plural(hit, "machine") + where + " slept";
             case Fault.Slow slow -> plural(hit, "agent") + where + " worked in one round of " + slow.oneRoundIn();
             case Fault.FullDisk _ -> plural(hit, "disk") + where + " had no room";
-            case Fault.Lie _ -> plural(hit, "member") + where + " lied";
+            case Fault.Lie lie ->
+                plural(hit, "member") + where + " lied"
+                        + (lie.behaviour().isDishonest()
+                                ? ": " + lie.behaviour().name().toLowerCase(Locale.ROOT)
+                                : "");
         };
     }
 

@@ -84,6 +84,8 @@ final class FaultTable {
                         rounds * seconds);
         out.printf(
                 "  %-20s %-54s %s%n",
-                FaultDescriptions.when(incident.fault()), FaultDescriptions.what(incident), recovered);
+                FaultDescriptions.when(incident.fault()),
+                FaultDescriptions.what(incident),
+                incident.fault().isPermanent() ? "until the end" : recovered);
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.sim.check.ObservedSwarm;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.liar.GroupChecker;
 import io.murmur.sim.scenario.Expectations;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class ExpectationChecks {
     private final MembershipChecks memberships;
     private final Recovery recovery;
     private final TreeChecks shape;
+    private final GroupChecker groups;
     private final long faultsOver;
     private final List<Deadline> deadlines = new ArrayList<>();
     private final List<StabilityCheck> stabilityChecks = new ArrayList<>();
@@ -64,6 +66,7 @@ final class ExpectationChecks {
         this.memberships = membership;
         this.recovery = new Recovery(scenario, swarm, membership, tracker);
         this.shape = new TreeChecks(swarm);
+        this.groups = new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax());
         this.single = scenario.hasFixedPopulation()
                 && scenario.workload().distinct()
                 && scenario.quiescentFrom() == scenario.workload().from();
@@ -100,6 +103,7 @@ final class ExpectationChecks {
         if (expiries != null) {
             expiries.check();
         }
+        groups.check();
         recovery.check(injector);
         deadlines.forEach(deadline -> deadline.check(swarm.rounds()));
         stabilityChecks.forEach(check -> check.check(swarm.rounds()));
@@ -167,6 +171,7 @@ final class ExpectationChecks {
         if (expiries != null) {
             all.addAll(expiries.violations());
         }
+        all.addAll(groups.violations());
         all.addAll(recovery.violations());
         for (Deadline deadline : deadlines) {
             deadline.end(swarm.rounds());
@@ -243,7 +248,7 @@ final class ExpectationChecks {
     private boolean keysGone() {
         List<Entry> deletions = writers.deletions();
         for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
+            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
             if (agent != null
                     && deletions.stream().anyMatch(deletion -> agent.state().get(deletion.key()) != null)) {
                 return false;

@@ -73,7 +73,7 @@ final class ExpiryChecker {
     private boolean isHeld(Expiring ending) {
         boolean held = false;
         for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
+            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
             boolean holds = agent != null && ending.entry.equals(agent.state().get(ending.entry.key()));
             held |= holds;
             boolean shows = holds && agent != null && !agent.expiries().isExpired(ending.entry);
@@ -112,7 +112,7 @@ final class ExpiryChecker {
     /** Returns an expiry tombstone that has superseded the entry at a live agent, or null. */
     private @Nullable Entry winner(Entry entry) {
         for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
+            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
             Entry held = agent == null ? null : agent.state().get(entry.key());
             if (held != null && held.isTombstone() && held.supersedes(entry) && !written.contains(held)) {
                 return held;

@@ -27,6 +27,11 @@ final class FalseDeaths implements EventSink.Factory {
         stopped[index] = true;
     }
 
+    /** Returns whether an agent has ever stopped. */
+    boolean hasStopped(int index) {
+        return stopped[index];
+    }
+
     /** The violations found in one shard. */
     private final class ShardSink implements EventSink {
         private final List<Violation> wrong = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.liar.Adversary;
 import io.murmur.sim.operation.Operations;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Fault;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class FaultInjector {
     private static final long PURPOSE = 0xFA7E;
     private static final int SEEDS = 3;
+    private static final int OFFERS_MAX = 32;
 
     /** Active clock offsets, by fault number and then by agent. */
     private final Map<Integer, Map<Integer, Long>> clocks = new TreeMap<>();
@@ -40,6 +42,7 @@ final class FaultInjector {
     private final Set<Integer> gone = new LinkedHashSet<>();
     private final FalseDeaths falseDeaths;
     private final RejectedForgeries lies;
+    private final Adversary adversary;
     private final int[] hit;
     private int joined;
     private long lastCrash = -1;
@@ -61,6 +64,7 @@ final class FaultInjector {
         this.traffic = new HostileTraffic(swarm);
         this.seedRefresher = new SeedRefresher(swarm, choice);
         this.transientFaults = new TransientFaults(swarm);
+        this.adversary = new Adversary(swarm);
         this.joined = scenario.agents();
         for (int index = 0;
                 swarm.age() > 0 && index < swarm.capacity();
@@ -105,6 +109,7 @@ final class FaultInjector {
             offsets.keySet().forEach(index -> swarm.setClockOffset(index, aheadNanos(index)));
         }
         transientFaults.end(fault, number);
+        adversary.end(number);
     }
 
     /** Returns an agent's clock offset under the active faults. */
@@ -162,8 +167,7 @@ final class FaultInjector {
                 starts ? startTransient(slow, number, targets.select(slow, randomBits, slow.share(), slow.count())) : 0;
             case Fault.FullDisk disk ->
                 starts ? startTransient(disk, number, targets.select(disk, randomBits, disk.share(), disk.count())) : 0;
-            case Fault.Lie lie ->
-                starts ? startTransient(lie, number, targets.select(lie, randomBits, lie.share(), lie.count())) : 0;
+            case Fault.Lie lie -> starts ? startLying(lie, number, targets.liars(lie, randomBits)) : 0;
             case Fault.Partition _, Fault.CutOff _, Fault.Loss _ -> starts ? network.hit(number) : 0;
         };
         transientFaults.tick(fault, number, round);
@@ -173,11 +177,22 @@ final class FaultInjector {
         if (fault instanceof Fault.Sleep) {
             agents.forEach(falseDeaths::expect);
         }
-        if (fault instanceof Fault.Lie) {
-            agents.forEach(index -> lies.expect(swarm.population().id(index)));
-        }
         transientFaults.start(fault, number, agents);
         return agents.size();
+    }
+
+    private int startLying(Fault.Lie lie, int number, List<Integer> agents) {
+        agents.forEach(index -> lies.expect(swarm.population().id(index)));
+        adversary.start(number, lie.behaviour(), agents);
+        return agents.size();
+    }
+
+    /** Lets the liars act, once they have seen the writes that precede the next round. */
+    void lie(List<UpdateTracker.Update> spreading) {
+        adversary.act(spreading.stream()
+                .limit(OFFERS_MAX)
+                .map(UpdateTracker.Update::entry)
+                .toList());
     }
 
     private int crash(List<Integer> victims, long round) {

@@ -2,6 +2,8 @@ package io.murmur.sim.run;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class FaultTargets {
     private static final long VICTIM = 1;
     private static final long ROUND = 2;
+    /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
+    private static final double ROUNDING = 1e-6;
 
     private final Swarm swarm;
     private final SeededChoice choice;
@@ -97,6 +101,44 @@ final class FaultTargets {
                                 area.contains(index) && awake(index) && SplitMix64.unit(mix(randomBits, index)) < share)
                         .boxed()
                         .toList();
+    }
+
+    /** Returns the agents that lie. Unless any agents merely tamper, their share is exact, rounded down. */
+    List<Integer> liars(Fault.Lie lie, long randomBits) {
+        if (!lie.behaviour().isDishonest() && lie.of() == Fault.Role.AGENTS) {
+            return select(lie, randomBits, lie.share(), lie.count());
+        }
+        Area area = choice.area(lie);
+        IntStream all = lie.of() == Fault.Role.GROUP
+                ? groupOf(choice.member(randomBits))
+                : IntStream.range(0, swarm.capacity());
+        int[] present =
+                all.filter(index -> area.contains(index) && awake(index)).toArray();
+        int[] eligible =
+                IntStream.of(present).filter(index -> hasRole(index, lie.of())).toArray();
+        int size = lie.of() == Fault.Role.GROUP ? present.length : eligible.length;
+        int count = Math.min(eligible.length, lie.count() > 0 ? lie.count() : (int) (lie.share() * size + ROUNDING));
+        for (int i = 0; i < count; i++) { // a partial Fisher-Yates shuffle
+            int other = i + SeededChoice.below(mix(randomBits, i, VICTIM), eligible.length - i);
+            int drawn = eligible[other];
+            eligible[other] = eligible[i];
+            eligible[i] = drawn;
+        }
+        return IntStream.of(eligible).limit(count).boxed().toList();
+    }
+
+    private boolean hasRole(int index, Fault.Role role) {
+        Agent agent = swarm.agent(index);
+        Descriptor group = agent != null && agent.extension() instanceof Hierarchy hierarchy
+                ? hierarchy.tree().unit(0)
+                : null;
+        int node = group == null ? -1 : group.numberOf(swarm.population().id(index));
+        return switch (role) {
+            case AGENTS -> true;
+            case LEADERS -> node == 0;
+            case RELAYS -> node > 0;
+            case GROUP -> node != 0;
+        };
     }
 
     /** Returns the agents that leave. */

@@ -40,11 +40,11 @@ final class MembershipChecks {
             return allRosters(roster -> noMember(
                     roster,
                     (index, status) ->
-                            UpdateTracker.live(swarm, index) && status != Status.ALIVE && status != Status.LEFT));
+                            UpdateTracker.judged(swarm, index) && status != Status.ALIVE && status != Status.LEFT));
         }
         List<Integer> live = new ArrayList<>();
         for (int index = 0; index < swarm.capacity(); index++) {
-            if (UpdateTracker.live(swarm, index)) {
+            if (UpdateTracker.judged(swarm, index)) {
                 live.add(index);
             }
         }
@@ -70,7 +70,7 @@ final class MembershipChecks {
     private boolean allRosters(Predicate<Roster> predicate) {
         Roster last = null;
         for (int index = 0; index < swarm.capacity(); index++) {
-            if (UpdateTracker.live(swarm, index)) {
+            if (UpdateTracker.judged(swarm, index)) {
                 Roster roster = Objects.requireNonNull(swarm.agent(index)).roster();
                 if (roster != last && !predicate.test(roster)) {
                     return false;

@@ -33,7 +33,7 @@ final class Recovery {
         this.tracker = tracker;
         this.measured = within > 0 || scenario.places() <= CAPACITY_MAX;
         recovered = new long[faults.size()];
-        Arrays.fill(recovered, -1);
+        Arrays.setAll(recovered, number -> faults.get(number).isPermanent() ? 0 : -1);
     }
 
     /** Checks for recovery after a round. */
@@ -77,7 +77,9 @@ final class Recovery {
         List<Incident> incidents = new ArrayList<>();
         for (int number = 0; number < recovered.length; number++) {
             if (faults.get(number).from() < swarm.rounds()) {
-                long rounds = recovered[number] < 0 ? unseen : recovered[number];
+                long rounds = faults.get(number).isPermanent()
+                        ? Incident.NOT_MEASURED
+                        : recovered[number] < 0 ? unseen : recovered[number];
                 incidents.add(new Incident(faults.get(number), injector.hit(number), rounds));
             }
         }

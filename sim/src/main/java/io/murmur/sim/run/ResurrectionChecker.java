@@ -60,7 +60,7 @@ final class ResurrectionChecker {
         boolean same = deletions.equals(tombstones);
         tombstones = deletions;
         for (int index = 0; index < histories.length; index++) {
-            Agent agent = UpdateTracker.live(swarm, index) ? swarm.agent(index) : null;
+            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
             if (agent != null) {
                 History history = history(index, agent);
                 State state = agent.state();

@@ -1,17 +1,23 @@
 package io.murmur.sim.run;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Plan;
+import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.liar.HarmMonitor;
 import io.murmur.sim.operation.OperationEvents;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The event consumers that contribute to a run's result. They are part of a checkpoint. */
 record RunMonitors(
         UpdateTracker tracker,
         FalseDeaths falseDeaths,
         RejectedForgeries lies,
+        HarmMonitor harms,
         PatternChecker patterns,
         OperationEvents operations) {
     /** Creates the monitors for a new run. */
@@ -20,8 +26,24 @@ record RunMonitors(
                 tracker,
                 new FalseDeaths(plan.capacity(), plan.settings().gossip().intervalNanos()),
                 new RejectedForgeries(),
+                new HarmMonitor(),
                 new PatternChecker(scenario.expectations()),
                 new OperationEvents());
+    }
+
+    /** Connects the monitors that examine the swarm. */
+    void attach(Swarm swarm) {
+        patterns.attach(swarm);
+        harms.attach(swarm);
+    }
+
+    /** Returns the false verdicts of honest agents. */
+    List<Violation> falseVerdicts(Scenario scenario) {
+        boolean liveness = scenario.expectations().noLiveDeclaredDead();
+        boolean dishonest = scenario.hasDishonestMembers();
+        List<Violation> all = new ArrayList<>(liveness && !dishonest ? falseDeaths.violations() : List.of());
+        all.addAll(harms.violations(liveness && dishonest, falseDeaths::hasStopped));
+        return all;
     }
 
     /** Returns sinks that feed these monitors, the telemetry and the run's observer. */
@@ -29,7 +51,9 @@ record RunMonitors(
         boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
         EventSink.Factory standard = patterns.wrap(standard(telemetry));
         EventSink.Factory judged = scenario.hasOperations() ? both(standard, operations) : standard;
-        EventSink.Factory all = liars ? both(judged, lies) : judged;
+        EventSink.Factory counted = liars ? both(judged, lies) : judged;
+        EventSink.Factory all =
+                scenario.hasDishonestMembers() || scenario.tuning().pairKeys() ? both(counted, harms) : counted;
         return observer.equals(RunObserver.NONE) ? all : both(all, observer);
     }
 

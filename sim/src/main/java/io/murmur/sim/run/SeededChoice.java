@@ -45,7 +45,7 @@ final class SeededChoice {
         return (int) (SplitMix64.unit(randomBits) * bound);
     }
 
-    /** Returns a random ready member, or -1 if there is none. */
+    /** Returns a random member that is ready and honest, or -1 if there is none. */
     int member(long randomBits) {
         return member(randomBits, swarm.capacity());
     }
@@ -68,7 +68,11 @@ final class SeededChoice {
 
     private boolean ready(int index) {
         Agent agent = swarm.agent(index);
-        return agent != null && swarm.running(index) && !swarm.paused(index) && agent.lifecycle() == Lifecycle.READY;
+        return agent != null
+                && swarm.honest(index)
+                && swarm.running(index)
+                && !swarm.paused(index)
+                && agent.lifecycle() == Lifecycle.READY;
     }
 
     /** Returns up to {@code count} distinct ready members. */

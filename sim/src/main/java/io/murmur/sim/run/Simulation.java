@@ -73,7 +73,7 @@ public final class Simulation {
         this.watchers = watchers;
         this.tracker = watchers.tracker();
         this.observer = observer;
-        watchers.patterns().attach(swarm);
+        watchers.attach(swarm);
         before = swarm.counters();
         quiet = new QuietDetector(swarm);
         ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
@@ -135,8 +135,7 @@ public final class Simulation {
         long startNanos = System.nanoTime();
         long heap = heap();
         Plan plan = plan(scenario, options);
-        UpdateTracker tracker = new UpdateTracker(
-                scenario.hasFixedPopulation() && scenario.workload().distinct(), observer);
+        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
@@ -167,21 +166,24 @@ public final class Simulation {
             Scenario old = saved.head().scenario();
             Plan plan = plan(old, next == null ? old : next, options);
             if (next != null) {
-                boolean counted = saved.head().whole()
-                        && next.hasFixedPopulation()
-                        && next.workload().distinct();
+                boolean counted = saved.head().whole() && isCounted(next);
                 watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
             }
             EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, RunObserver.NONE);
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
                 Simulation simulation = next == null ? graph.read(from) : startScenario(next, options, swarm, watchers);
-                watchers.patterns().attach(swarm);
+                watchers.attach(swarm);
                 simulation.runRounds(progress, checkpointer);
                 Result result = simulation.result(startNanos, heap, telemetry);
                 checkpointer.saveIfDue(simulation, swarm.rounds(), true);
                 return result;
             }
         }
+    }
+
+    /** Returns whether the agents that apply an update are all those that have it, and all count. */
+    private static boolean isCounted(Scenario scenario) {
+        return scenario.hasFixedPopulation() && scenario.workload().distinct() && !scenario.hasDishonestMembers();
     }
 
     private static Simulation startScenario(Scenario next, Options options, Swarm swarm, RunMonitors watchers) {
@@ -198,7 +200,7 @@ public final class Simulation {
     void write(ObjectGraph graph, Output to, boolean over) {
         boolean whole = scenario.bootstrap() != Bootstrap.SEEDS
                 && IntStream.range(0, swarm.capacity())
-                        .allMatch(index -> UpdateTracker.live(swarm, index) == index < scenario.agents());
+                        .allMatch(index -> UpdateTracker.judged(swarm, index) == index < scenario.agents());
         graph.write(
                 to, new SavedRun.Head(scenario, options.seed(), swarm.plan().shardSize(), swarm.rounds(), over, whole));
         graph.registerExternal(options);
@@ -229,7 +231,8 @@ public final class Simulation {
                 options.shardSize(scenario.places(), scenario.timing()),
                 now.network().conditions(options.seed()),
                 scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
-                scenario.facts());
+                scenario.facts(),
+                scenario.tuning().pairsMax());
     }
 
     private static long heap() {
@@ -272,6 +275,7 @@ public final class Simulation {
             before = swarm.counters();
             wallNanos = 0;
         }
+        injector.lie(tracker.open());
         swarm.settle();
         checkers.checkCheap(view); // the commands above count towards the previous interval
         swarm.advance();
@@ -360,6 +364,7 @@ public final class Simulation {
         Recovery recovery = checks.recovery();
         while (options.end() == Options.End.QUIET && recovery.isPending() && swarm.rounds() < scenario.roundsMax()) {
             injector.inject();
+            injector.lie(tracker.open());
             swarm.settle();
             swarm.advance();
             recovery.check(injector);
@@ -373,7 +378,7 @@ public final class Simulation {
                 checks.recovery().incidents(injector, swarm.rounds() >= scenario.roundsMax()),
                 tracker.written(),
                 tracker.gone(swarm),
-                swarm.forgeries(),
+                swarm.counters().lies(),
                 watchers.lies().count());
     }
 
@@ -400,9 +405,7 @@ public final class Simulation {
 
     private List<Violation> violations(List<Violation> missed) {
         List<Violation> all = new ArrayList<>(checkers.violations());
-        if (scenario.expectations().noLiveDeclaredDead()) {
-            all.addAll(watchers.falseDeaths().violations());
-        }
+        all.addAll(watchers.falseVerdicts(scenario));
         all.addAll(missed);
         all.addAll(operations == null ? List.of() : operations.violations());
         all.addAll(watchers.patterns().violations(swarm.rounds()));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Temporary agent faults: suspension, slowness, full disks and Byzantine behaviour. Their targets are selected when
+ * Temporary agent faults: suspension, slowness and full disks. Their targets are selected when
  * they start.
  */
 final class TransientFaults {
@@ -30,7 +30,6 @@ final class TransientFaults {
             switch (fault) {
                 case Fault.Sleep _ -> swarm.pause(index, false);
                 case Fault.FullDisk _ -> swarm.setDiskFull(index, true);
-                case Fault.Lie _ -> swarm.setByzantine(index, true);
                 default -> {}
             }
         }
@@ -67,7 +66,6 @@ final class TransientFaults {
                 when sleeps && !others -> swarm.resume(index, (sleep.to() - sleep.from()) * intervalNanos);
                 case Fault.Slow _ when !sleeps -> swarm.resume(index, 0);
                 case Fault.FullDisk _ when !others -> swarm.setDiskFull(index, false);
-                case Fault.Lie _ when !others -> swarm.setByzantine(index, false);
                 default -> {}
             }
         }

@@ -169,7 +169,7 @@ final class UpdateTracker {
         Map<Hash, Cohort> cohorts = new LinkedHashMap<>();
         for (int index = 0; index < swarm.capacity(); index++) {
             Agent agent = swarm.agent(index);
-            if (agent != null && live(swarm, index)) {
+            if (agent != null && judged(swarm, index)) {
                 cohorts.computeIfAbsent(agent.state().root(), root -> new Cohort(agent.state())).size++;
             }
         }
@@ -218,6 +218,11 @@ final class UpdateTracker {
                 && !swarm.suspended(index)
                 && agent.lifecycle() != Lifecycle.LEAVING
                 && agent.lifecycle() != Lifecycle.LEFT;
+    }
+
+    /** Returns whether expectations apply to an agent, because it is live and honest. */
+    static boolean judged(Swarm swarm, int index) {
+        return swarm.honest(index) && live(swarm, index);
     }
 
     /** Returns whether every update has reached all live agents or was lost with its last holder. */

@@ -43,7 +43,15 @@ final class ExpectationKeys {
                     "patterns",
                     Expectations.ANY,
                     PATTERNS,
-                    "the only pattern that the first agent may detect, or `none`; `any` disables the check"));
+                    "the only pattern that the first agent may detect, or `none`; `any` disables the check"),
+            Key.flag(
+                    "noGroupDivided",
+                    false,
+                    "every honest agent stays in its group and units, unless a liar leads one of them"),
+            Key.integer(
+                    "leaderlessRoundsMax",
+                    0,
+                    "the total rounds for which such a group or unit may lack an acting leader"));
 
     private ExpectationKeys() {}
 }

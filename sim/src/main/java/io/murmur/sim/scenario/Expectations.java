@@ -23,6 +23,8 @@ package io.murmur.sim.scenario;
  *     view of membership
  * @param writesSurvive at the end, live agents have every accepted write
  * @param patterns the only kind of pattern that the first agent may detect, {@link #NO_PATTERN} or {@link #ANY}
+ * @param noGroupDivided every honest agent stays in its group and units, unless a liar leads one of them
+ * @param leaderlessRoundsMax the total rounds for which such a group or unit may lack an acting leader
  */
 public record Expectations(
         boolean heldByAllLive,
@@ -39,7 +41,9 @@ public record Expectations(
         boolean noWriteLost,
         int recoveredWithinRounds,
         boolean writesSurvive,
-        String patterns) {
+        String patterns,
+        boolean noGroupDivided,
+        int leaderlessRoundsMax) {
     /** Disables the check of patterns. */
     public static final String ANY = "any";
 
@@ -81,7 +85,9 @@ public record Expectations(
                 noWriteLost,
                 0,
                 false,
-                ANY);
+                ANY,
+                false,
+                0);
     }
 
     /** Expects only that all writes reach all live agents. */

@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.sim.liar.Behaviour;
 import java.util.List;
 
 /**
@@ -25,6 +26,11 @@ public sealed interface Fault {
             case Crash _, Restart _, Join _, Leave _ -> to() - 1;
             default -> to();
         };
+    }
+
+    /** Returns whether the fault lasts as long as the run, which then does not wait for its end. */
+    default boolean isPermanent() {
+        return this instanceof Lie lie && lie.behaviour.isDishonest() && lie.to == Lie.NEVER;
     }
 
     /** Returns the names of the affected regions; empty for all regions. */
@@ -53,6 +59,7 @@ public sealed interface Fault {
         return switch (this) {
             case Crash crash -> crash.of != Victims.AGENTS;
             case CutOff _ -> true;
+            case Lie lie -> lie.of != Role.AGENTS;
             default -> false;
         };
     }
@@ -74,7 +81,15 @@ public sealed interface Fault {
             case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.regions);
             case Slow slow -> new Slow(start, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
             case FullDisk disk -> new FullDisk(start, end, disk.share, disk.count, disk.regions);
-            case Lie lie -> new Lie(start, end, lie.share, lie.count, lie.regions);
+            case Lie lie ->
+                new Lie(
+                        start,
+                        lie.isPermanent() ? lie.to : end,
+                        lie.share,
+                        lie.count,
+                        lie.behaviour,
+                        lie.of,
+                        lie.regions);
         };
     }
 
@@ -235,6 +250,27 @@ public sealed interface Fault {
     /** Disks are full. The agents keep running, but a restart recovers only what was saved before the fault. */
     record FullDisk(int from, int to, double share, int count, List<String> regions) implements Fault {}
 
-    /** Members with valid keys behave as Byzantine agents. */
-    record Lie(int from, int to, double share, int count, List<String> regions) implements Fault {}
+    /** The agents from which liars are drawn. */
+    enum Role {
+        /** Any agents. */
+        AGENTS,
+        /** The acting leaders of groups. */
+        LEADERS,
+        /** The nodes of groups, other than their leaders. */
+        RELAYS,
+        /** The members of one random group, other than its leader. */
+        GROUP
+    }
+
+    /** Members with valid keys behave as Byzantine agents. {@code share} is a fraction of those with the role. */
+    record Lie(int from, int to, double share, int count, Behaviour behaviour, Role of, List<String> regions)
+            implements Fault {
+        /** The end of lies that last as long as the run. */
+        public static final int NEVER = ScenarioKeys.ROUNDS_MAX;
+
+        /** Creates a fault in which any agents tamper with their datagrams. */
+        public Lie(int from, int to, double share, int count, List<String> regions) {
+            this(from, to, share, count, Behaviour.TAMPERING, Role.AGENTS, regions);
+        }
+    }
 }

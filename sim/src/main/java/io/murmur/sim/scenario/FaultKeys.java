@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.sim.liar.Behaviour;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,6 +45,11 @@ final class FaultKeys {
     private static final Key<Integer> COUNT = Key.integer("count", 0, "the number of agents");
     private static final Key<Double> SHARE = Key.share("share", "the fraction of the running agents, if `count` is 0")
             .readBy(fault -> fault.has("count") ? fault.share("share") : regionalShare(fault));
+
+    private static final Key<Behaviour> BEHAVIOUR = Key.constant(
+            "behaviour",
+            Behaviour.TAMPERING,
+            "what they do; except with `tampering`, they lie until the run ends unless `to` is set, and are not counted as honest");
 
     static final List<KeyGroup<?>> KINDS = List.of(
             kind(
@@ -176,9 +182,16 @@ final class FaultKeys {
                     "Byzantine members falsify liveness, their state, other agents' entries and leadership",
                     "from: 10, to: 60, share: 0.1",
                     FROM,
-                    TO,
+                    TO.readBy(fault ->
+                            fault.has("to") || !fault.get(BEHAVIOUR).isDishonest() ? fault.get(TO) : Fault.Lie.NEVER),
                     SHARE,
                     COUNT,
+                    BEHAVIOUR,
+                    Key.constant(
+                            "of",
+                            Fault.Role.AGENTS,
+                            "`agents`: any agents; `leaders`: group leaders; `relays`: the other nodes of groups;"
+                                    + " `group`: the followers of one group"),
                     REGION));
 
     /** The key {@code faults} itself. Its value has one fault for each repetition. */

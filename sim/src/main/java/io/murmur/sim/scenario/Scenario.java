@@ -8,9 +8,11 @@ import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
 import io.murmur.sim.oracle.Theory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -171,7 +173,11 @@ public record Scenario(
         List<Fault> longer = faults.stream()
                 .map(fault -> fault instanceof Fault.Join join ? join.until(agents, number) : fault)
                 .toList();
-        int end = longer.stream().mapToInt(Fault::to).max().orElse(0);
+        int end = longer.stream()
+                .filter(fault -> !fault.isPermanent())
+                .mapToInt(Fault::to)
+                .max()
+                .orElse(0);
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.places = number;
         copy.roundsMax = roundsMax + Math.max(0, end - quiescentFrom());
@@ -323,9 +329,51 @@ public record Scenario(
                 : IntStream.range(0, agents).filter(area::contains).count();
     }
 
-    /** Returns the first round after all faults. */
+    /** Returns the first round after all faults. A permanent one counts with its start. */
     public int faultsEnd() {
-        return faults.stream().mapToInt(Fault::to).max().orElse(0);
+        return faults.stream()
+                .mapToInt(fault -> fault.isPermanent() ? fault.from() : fault.to())
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns whether some members are not honest, so that expectations apply only to the others. */
+    public boolean hasDishonestMembers() {
+        return faults.stream()
+                .anyMatch(fault ->
+                        fault instanceof Fault.Lie lie && lie.behaviour().isDishonest());
+    }
+
+    /**
+     * Returns a copy in which every {@code lie} fault has another share or behaviour. If there is none, agents lie
+     * throughout the run.
+     *
+     * @param share null to keep the number of liars; 0 for none
+     * @param behaviour null to keep it
+     */
+    public Scenario withLiars(@Nullable Double share, @Nullable Behaviour behaviour) {
+        List<Fault> all = new ArrayList<>(faults);
+        if (all.stream().noneMatch(Fault.Lie.class::isInstance)) {
+            all.add(new Fault.Lie(0, Fault.Lie.NEVER, 0, 1, Behaviour.HIDING, Fault.Role.AGENTS, List.of()));
+        }
+        all.replaceAll(fault -> fault instanceof Fault.Lie lie
+                ? new Fault.Lie(
+                        lie.from(),
+                        lie.to(),
+                        share == null ? lie.share() : share,
+                        share == null ? lie.count() : 0,
+                        behaviour == null ? lie.behaviour() : behaviour,
+                        lie.of(),
+                        lie.regions())
+                : fault);
+        return withFaults(all, roundsMax);
+    }
+
+    /** Returns a copy whose agents use pair keys, or do not. */
+    public Scenario withPairKeys(boolean used) {
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.tuning = tuning.withPairKeys(used);
+        return copy.build();
     }
 
     /** Returns the round at which all writes and faults have finished. */

@@ -15,6 +15,7 @@ final class ScenarioBuilder {
     TimingKind timing;
     long seed;
     int roundsMax;
+    Tuning tuning;
     Network network;
     Workload workload;
     List<Fault> faults;
@@ -29,6 +30,7 @@ final class ScenarioBuilder {
         timing = base.timing();
         seed = base.seed();
         roundsMax = base.roundsMax();
+        tuning = base.tuning();
         network = base.network();
         workload = base.workload();
         faults = base.faults();
@@ -45,7 +47,7 @@ final class ScenarioBuilder {
                 timing,
                 seed,
                 roundsMax,
-                base.tuning(),
+                tuning,
                 network,
                 workload,
                 faults,

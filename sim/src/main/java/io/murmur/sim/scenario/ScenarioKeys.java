@@ -79,7 +79,11 @@ final class ScenarioKeys {
             Key.integer(
                     "bandwidth",
                     0,
-                    "in a tree, the send limit in bytes per second, at least 262144; 0 for the agent's default"));
+                    "in a tree, the send limit in bytes per second, at least 262144; 0 for the agent's default"),
+            Key.flag(
+                    "pairKeys",
+                    false,
+                    "whether pair keys prove the sender of each datagram, as with `security.envelopeMin: 3`"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");

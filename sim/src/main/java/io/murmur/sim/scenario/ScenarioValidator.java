@@ -102,6 +102,8 @@ final class ScenarioValidator {
         require(expected.noWriteLost(), "noWriteLost", writes(), "workload writes nothing");
         require(expected.groupsWithinRounds() > 0, "groupsWithinRounds", tree, "the swarm is flat");
         require(expected.oneTreeWithinRounds() > 0, "oneTreeWithinRounds", tree, "the swarm is flat");
+        require(expected.noGroupDivided(), "noGroupDivided", tree, "the swarm is flat");
+        require(expected.leaderlessRoundsMax() > 0, "leaderlessRoundsMax", tree, "the swarm is flat");
         require(expected.nearbyMates() > 0, "nearbyMates", tree, "the swarm is flat");
     }
 

@@ -15,17 +15,36 @@ import io.murmur.protocol.gossip.GossipSettings;
  * @param datagramsMax in a tree, the maximum number of datagrams of any kind that an agent sends per interval
  * @param groupMax the maximum size of a group; the minimum is a quarter of it
  * @param bandwidth in a tree, the maximum number of bytes that an agent sends per second
+ * @param pairKeys whether pair keys prove the sender of each datagram
  */
 public record Tuning(
-        long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax, int bandwidth) {
+        long tombstoneMillis,
+        int newsMax,
+        int payloadsMax,
+        int datagramsMax,
+        int groupMax,
+        int bandwidth,
+        boolean pairKeys) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
+
+    /** The agent's default for {@code security.sendersMax}. */
+    private static final int PAIRS_MAX = 4_096;
 
     private static final long MILLI = 1_000_000L;
 
     /** Creates overrides that keep the default bandwidth. */
     public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0);
+        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false);
+    }
+
+    Tuning withPairKeys(boolean used) {
+        return new Tuning(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, bandwidth, used);
+    }
+
+    /** Returns the number of pair keys that an agent retains; 0 if it uses none. */
+    public int pairsMax() {
+        return pairKeys ? PAIRS_MAX : 0;
     }
 
     /** Returns the settings of all agents. */

@@ -43,7 +43,8 @@ class ElectedStartScenarioTest {
                 Plan.shardSize(agents, timing),
                 scenario.network().conditions(SEED),
                 Plan.Start.ELECTED,
-                FactPlan.NONE);
+                FactPlan.NONE,
+                0);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {
                 changes.add(change);

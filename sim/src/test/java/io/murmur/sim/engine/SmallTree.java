@@ -65,7 +65,8 @@ final class SmallTree implements AutoCloseable {
                 agents,
                 scenario.network().conditions(seed),
                 Plan.Start.ELECTED,
-                FactPlan.NONE));
+                FactPlan.NONE,
+                0));
     }
 
     /** Returns a settled tree of exactly this many groups of at most four agents. */

@@ -58,7 +58,8 @@ class GatherJudgeTest {
                 AGENTS,
                 tree.network().conditions(1),
                 Plan.Start.ELECTED,
-                facts);
+                facts,
+                0);
         return new Swarm(plan, (first, count) -> EventSink.none());
     }
 

@@ -67,6 +67,11 @@ public final class DatagramLayout {
         return (bytes[offset + FLAGS_AT] & UPDATES) != 0;
     }
 
+    /** Returns the sender that a datagram's header names. */
+    public static long sender(byte[] bytes, int offset) {
+        return u64(bytes, offset + SENDER_AT);
+    }
+
     /** Returns the first byte of a well-formed datagram's first message if that is an Extension, and otherwise 0. */
     public static int extensionFamily(byte[] bytes, int offset, int length) {
         int at = HEADER_BYTES + 1 + Short.BYTES;

@@ -1,0 +1,58 @@
+package io.murmur.sim.engine;
+
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramWriter;
+
+/** Stands between a Byzantine agent and the network. Called on the thread that is processing the agent's shard. */
+public interface Interceptor {
+    /** Handles a datagram that the agent sends. Only what is passed to the port reaches the network. */
+    void onSend(Port port, Address to, DatagramWriter datagram);
+
+    /** Sees a datagram before the agent does. */
+    default void onReceive(Port port, Address from, byte[] bytes, int offset, int length) {}
+
+    /** The agent's access to the network and to its own key. Valid during one call. */
+    final class Port {
+        /** The maximum size of a datagram. */
+        public static final int DATAGRAM_BYTES_MAX = Shard.DATAGRAM_BYTES_MAX;
+
+        private final Shard shard;
+        private final Agent agent;
+
+        Port(Shard shard, Agent agent) {
+            this.shard = shard;
+            this.agent = agent;
+        }
+
+        public Agent agent() {
+            return agent;
+        }
+
+        public long nowNanos() {
+            return shard.nowNanos();
+        }
+
+        /** Returns how many datagrams the agent has sent so far. */
+        public int sequence() {
+            return shard.sequence();
+        }
+
+        /** Sends a datagram from the agent's address, regardless of its send limit. */
+        public void send(Address to, DatagramWriter datagram) {
+            shard.transmit(to, datagram);
+        }
+
+        /** Signs a statement in the agent's own name. */
+        public Bytes sign(Hash statement) {
+            return shard.sign(statement);
+        }
+
+        /** Counts a datagram that was forged, altered or withheld. */
+        public void countLie() {
+            shard.counters().lies++;
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.murmur.sim.liar;
+
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.hierarchical.wire.SpreadCodec;
+import io.murmur.hierarchical.wire.SpreadMessage;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
+import io.murmur.sim.engine.Interceptor;
+import org.jspecify.annotations.Nullable;
+
+/** Alters and withholds the datagrams of one Byzantine agent, and responds to some that it receives. */
+final class Liar implements Interceptor {
+    private final Behaviour behaviour;
+    private final FalseWatermark watermark;
+    /** The state when the lies began. Its root does not reveal later updates to the peers that lack them. */
+    private final State frozen;
+
+    private @Nullable Request request;
+    private Message.@Nullable Extension overheard;
+
+    /** The datagram that the agent received last. */
+    private record Request(Address from, long atNanos, Hash root, boolean pings) {}
+
+    Liar(Behaviour behaviour, FalseWatermark watermark, State frozen) {
+        this.behaviour = behaviour;
+        this.watermark = watermark;
+        this.frozen = frozen;
+    }
+
+    /** Returns the agent's last message about gathers, lookups, values or the top, or null. */
+    Message.@Nullable Extension overheard() {
+        return overheard;
+    }
+
+    @Override
+    public void onReceive(Port port, Address from, byte[] bytes, int offset, int length) {
+        if (behaviour == Behaviour.SILENT) {
+            return;
+        }
+        DatagramReader datagram = Scratch.get().read(bytes, offset, length);
+        boolean pings = false;
+        for (Message message : datagram.messages()) {
+            overhear(message);
+            if (message instanceof Message.Ping ping) {
+                pings = true;
+                if (ping.target() != port.agent().id() && behaviour != Behaviour.HIDING) {
+                    Impersonations.respond(port, from, datagram, ping);
+                }
+            }
+        }
+        request = new Request(from, port.nowNanos(), datagram.root(), pings);
+    }
+
+    private void overhear(Message message) {
+        if (message instanceof Message.Extension extension && extension.body().first() >= Family.GATHER) {
+            overheard = extension;
+        }
+    }
+
+    @Override
+    public void onSend(Port port, Address to, DatagramWriter honest) {
+        DatagramReader datagram = Scratch.get().read(honest);
+        Request cause =
+                request != null && request.from.equals(to) && request.atNanos == port.nowNanos() ? request : null;
+        boolean colludes = colludes(port);
+        DatagramWriter altered = Scratch.get().writer();
+        altered.header(
+                        datagram.sender(),
+                        datagram.group(),
+                        datagram.rosterDigest(),
+                        datagram.watermark(),
+                        datagram.root())
+                .reach(datagram.reach());
+        if (colludes) {
+            long claimed = watermark.at(port.nowNanos());
+            altered.state(claimed, FalseWatermark.rootOfNothing(claimed));
+        } else if (behaviour.includes(Behaviour.HIDING)) {
+            altered.state(
+                    datagram.watermark(),
+                    cause != null
+                            ? cause.root
+                            : frozen.root(datagram.reach(), Scratch.get().hasher()));
+        }
+        boolean changed = colludes;
+        for (Message message : datagram.messages()) {
+            overhear(message);
+            Message kept = colludes ? FalseWatermark.alter(message) : withhold(message);
+            kept = kept instanceof Message.Ack ack && denies(cause) ? new Message.Nack(ack.sequence()) : kept;
+            changed |= !message.equals(kept);
+            if (kept != null) {
+                altered.write(kept);
+            }
+        }
+        if (changed) {
+            port.countLie();
+        }
+        if (altered.filled()) {
+            port.send(to, altered);
+        }
+    }
+
+    /** Returns whether to show the false watermark. A liar that also hides does so in alternate periods. */
+    private boolean colludes(Port port) {
+        return behaviour == Behaviour.COLLUDING
+                || (behaviour == Behaviour.ALL && watermark.isInOddStep(port.nowNanos()));
+    }
+
+    /** Returns whether to turn an ack into a nack, because the agent only relays it. */
+    private boolean denies(@Nullable Request cause) {
+        boolean relays = cause == null || !cause.pings;
+        return relays && (behaviour.includes(Behaviour.ACCUSING) || behaviour.includes(Behaviour.COLLUDING));
+    }
+
+    /** Returns a message as a liar that withholds entries sends it, or null to drop it. */
+    private @Nullable Message withhold(Message message) {
+        boolean hides = behaviour.includes(Behaviour.HIDING);
+        if (!hides && behaviour != Behaviour.SILENT) {
+            return behaviour == Behaviour.FLOODING && message instanceof Message.Push ? null : message;
+        }
+        return switch (message) {
+            case Message.Push _,
+                    Message.Offer _,
+                    Message.Fragment _,
+                    Message.Chunk _,
+                    Message.Nodes _,
+                    Message.Leaves _ -> null;
+            case Message.Digest _, Message.Same _, Message.Want _, Message.Fetch _ -> hides ? message : null;
+            case Message.Differs differs -> hides ? new Message.Same(differs.exchange()) : null;
+            case Message.Extension(Bytes body) ->
+                switch (body.first()) {
+                    case Family.SPREAD ->
+                        hides && !(SpreadCodec.read(body) instanceof SpreadMessage.Carry) ? message : null;
+                    case Family.GATHER, Family.INDEX, Family.VALUES -> hides ? message : null;
+                    default -> message;
+                };
+            default -> message;
+        };
+    }
+}

@@ -1,0 +1,177 @@
+package io.murmur.sim.liar;
+
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.Directory;
+import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.tree.Location;
+import io.murmur.hierarchical.tree.Loss;
+import io.murmur.hierarchical.tree.Side;
+import io.murmur.hierarchical.tree.Summary;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.wire.ElectionMessage;
+import io.murmur.hierarchical.wire.ElectionWriter;
+import io.murmur.hierarchical.wire.Electorate;
+import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.wire.Slice;
+import io.murmur.hierarchical.wire.Stamp;
+import io.murmur.hierarchical.wire.TopCodec;
+import io.murmur.hierarchical.wire.TopMessage;
+import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * One attempt to take over, freeze, split or merge a group or unit that an honest agent leads.
+ *
+ * @param group the liar's group or one of its ancestor units
+ * @param members its honest members
+ */
+record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, List<Agent> members) {
+    private static final long LEASE_NANOS = ElectionMessage.LEASE_NANOS_MAX;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int KINDS = 14;
+    /** Jumps in the term, from one that an election could cause to the last term. */
+    private static final List<Long> JUMPS = List.of(1L, 1L, 2L, 1L << 8, 1L << 32, ElectionMessage.TERM_MAX);
+
+    /** Sends one kind of false message to all members of the liar's group, or of a unit above it. */
+    static void attempt(Turn turn) {
+        if (!(turn.liar().extension() instanceof Hierarchy hierarchy)
+                || hierarchy.tree().chain().isEmpty()) {
+            return;
+        }
+        KnownTree tree = hierarchy.tree();
+        Descriptor group =
+                turn.oneIn(4) ? turn.anyOf(tree.chain()) : tree.chain().getFirst();
+        Contact leader = group.node(0);
+        if (leader == null || turn.honestAt(leader.address()) == null) {
+            return;
+        }
+        List<Agent> members = members(turn, tree, group);
+        if (!members.isEmpty()) {
+            List<Message> messages = new Usurpation(turn, tree, group, leader, members).messages();
+            long sender = turn.sender(leader.id());
+            members.forEach(member -> turn.send(member, sender, messages));
+        }
+    }
+
+    private static List<Agent> members(Turn turn, KnownTree tree, Descriptor group) {
+        Set<Address> addresses = new LinkedHashSet<>();
+        group.nodes().forEach(node -> addresses.add(node.address()));
+        Directory directory = tree.directory(group.level());
+        for (int i = 0; directory != null && i < directory.size(); i++) {
+            directory.at(i).nodes().stream().limit(1).forEach(node -> addresses.add(node.address()));
+        }
+        if (group.level() == 0) {
+            turn.liar().roster().forEach(member -> addresses.add(member.address()));
+        }
+        return addresses.stream().map(turn::honestAt).filter(Objects::nonNull).toList();
+    }
+
+    private List<Message> messages() {
+        long id = group.group();
+        long liar = turn.liar().id();
+        long term = Math.max(1, group.term());
+        long later = Math.min(ElectionMessage.TERM_MAX - term, turn.anyOf(JUMPS)) + term;
+        Stamp newest = new Stamp(later, 1);
+        return switch (turn.random().nextInt(KINDS)) {
+            case 0 -> List.of(heartbeat(later, liar), TreeCodec.wrap(split(later)));
+            case 1 -> List.of(heartbeat(later, turn.anyOf(members).id()));
+            case 2 -> List.of(election(new ElectionMessage.Vote(id, later, liar, Slice.NONE, newest)));
+            case 3 -> List.of(election(new ElectionMessage.HeartbeatAck(id, later, 1, newest, 0)));
+            case 4 ->
+                List.of(
+                        election(new ElectionMessage.Transfer(id, term, leader.id(), Slice.NONE, 1, liar)),
+                        election(new ElectionMessage.Vote(id, Math.min(later, term + 1), liar, Slice.NONE, newest)));
+            case 5 -> List.of(election(new ElectionMessage.Removal(id, later, 1)));
+            case 6 -> List.of(TreeCodec.wrap(split(term)));
+            case 7 -> List.of(TreeCodec.wrap(new TreeMessage.Merge(id, term, sibling())));
+            case 8 -> List.of(TreeCodec.wrap(fictitiousTree()));
+            case 9 -> List.of(TreeCodec.wrap(fictitiousReport()));
+            case 10 ->
+                List.of(TreeCodec.wrap(new TreeMessage.Referral(0, sibling().nodes())));
+            case 11 ->
+                List.of(TreeCodec.wrap(new TreeMessage.Above(
+                        group.level() + 1, group.level() + 1, true, invented(group.level() + 1))));
+            case 12 ->
+                List.of(TreeCodec.wrap(
+                        new TreeMessage.AddressList(id, List.of(new Contact(leader.id(), self().address())))));
+            default -> aboutTheTop();
+        };
+    }
+
+    private Message heartbeat(long term, long origin) {
+        Electorate alone = turn.oneIn(2) ? Electorate.of(Ids.of(origin)) : Electorate.NONE;
+        return election(new ElectionMessage.Heartbeat(
+                group.group(), term, origin, Slice.NONE, 1, LEASE_NANOS, 1, Ids.NONE, alone));
+    }
+
+    private static Message election(ElectionMessage message) {
+        return new Message.Extension(Bytes.of(ElectionWriter.write(message)));
+    }
+
+    private TreeMessage.Split split(long term) {
+        Side side = new Side(Location.of(Turn.memberOf(turn.anyOf(members))), false);
+        TreeMessage.Split.Half half = new TreeMessage.Split.Half(newId(), List.of(self()));
+        TreeMessage.Split.Half other = new TreeMessage.Split.Half(newId(), List.of(leader));
+        Descriptor parent = tree.unit(group.level() + 1);
+        Descriptor above = parent == null ? invented(group.level() + 1) : parent.brief();
+        return new TreeMessage.Split(group.level(), group.group(), term, side, half, Ids.NONE, other, above, List.of());
+    }
+
+    /** Returns another group of the same unit, or an invented one. */
+    private Descriptor sibling() {
+        Directory unit = tree.directory(group.level() + 1);
+        Descriptor other =
+                unit == null || unit.size() == 0 ? group : unit.at(turn.random().nextInt(unit.size()));
+        return other.group() == group.group() ? invented(group.level()) : other.brief();
+    }
+
+    private TreeMessage fictitiousTree() {
+        int top = Math.min(Descriptor.LEVEL_MAX, tree.top() + turn.random().nextInt(2));
+        return new TreeMessage.Discovery(
+                false, 1, IntStream.rangeClosed(0, top).mapToObj(this::invented).toList());
+    }
+
+    /** Reports a tiny or a huge group, which may claim to replace a real one. */
+    private TreeMessage fictitiousReport() {
+        Summary summary =
+                new Summary(turn.oneIn(2) ? 1 : 1_000_000, 1, 0, 0, 0, 0, turn.nowNanos() / NANOS_PER_MILLI, true);
+        int level = group.level();
+        long replaced = level > 0 && turn.oneIn(2) ? tree.chain().get(level - 1).group() : 0;
+        return new TreeMessage.Report(
+                level, group.group(), replaced, level == 0 ? null : invented(level - 1), summary, 0, 0);
+    }
+
+    private List<Message> aboutTheTop() {
+        long own = tree.chain().getFirst().group();
+        Loss loss = new Loss(own, Loss.State.GONE, turn.nowNanos() / NANOS_PER_MILLI, null);
+        return List.of(TopCodec.wrap(turn.anyOf(List.of(
+                new TopMessage.Farewell(own),
+                new TopMessage.Losses(1, List.of(loss)),
+                new TopMessage.SeatOffer(group.level() + 1, newId()),
+                new TopMessage.TermFloor(new SwarmTerm(newId(), ElectionMessage.TERM_MAX / 2)),
+                new TopMessage.SeedHint(self().address())))));
+    }
+
+    private Descriptor invented(int level) {
+        return new Descriptor(newId(), Math.min(level, Descriptor.LEVEL_MAX), 1, 1, List.of(self()));
+    }
+
+    private long newId() {
+        return turn.random().nextLong() | 1;
+    }
+
+    private Contact self() {
+        return Turn.contactOf(turn.liar());
+    }
+}
