@@ -46,6 +46,7 @@ attributes:
         - {id: api, value: api, brief: "The API's token file, certificate or audit log has a problem.", stability: development}
         - {id: quorum, value: quorum, brief: The voters cannot decide. Reported once the agent knows of voters., stability: development}
         - {id: keyring, value: keyring, brief: The agent cannot apply the swarm's last change of keys. Reported only while that lasts., stability: development}
+        - {id: enrolment, value: enrolment, brief: "The agent cannot obtain or renew its passport, or its delegation is invalid or expires soon. Reported only while that lasts.", stability: development}
         - {id: tree, value: tree, brief: "The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development

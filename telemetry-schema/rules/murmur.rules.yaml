@@ -267,6 +267,14 @@ groups:
         annotations:
           summary: "{{ $value }} agents in swarm {{ $labels.murmur_swarm_name }} report that the voters cannot decide."
           description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
+      - alert: MurmurEnrolmentFails
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"enrolment\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within two weeks."
+          description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
       - alert: MurmurPassportEnds
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_passport_remaining_seconds) < 604800"
         for: 1m

@@ -316,6 +316,14 @@ params:
       more: "If they are permanently lost, see [after a lost quorum](../guides/voting.md#after-a-lost-quorum)."
 
     # One week, like the warning in the agent's log. Agents without security.passport have no such series.
+    - alert: MurmurEnrolmentFails
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="enrolment"}) > 0
+      for: 5m
+      severity: warning
+      summary: "Agent AGENT cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within two weeks."
+      description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
+      more: "See [enrolment](enrolment.md#when-it-fails)."
+
     - alert: MurmurPassportEnds
       expr: max by (AGENT) (murmur.passport.remaining) < 604800
       for: 1m

@@ -189,6 +189,9 @@ public record Config(
      * @param authority the public key that certifies the first voters, as a path or inline; empty to disable voting
      * @param passport the file with the agent's passport (its signed identity); empty for none
      * @param admission which agents may be members
+     * @param joinToken the secret that the agent exchanges for a passport; empty for none
+     * @param joinTokenFile a file with the join token, as an alternative to {@code joinToken}
+     * @param delegation the file that lets this agent issue passports; empty for none
      */
     public record Security(
             @Live List<String> keys,
@@ -199,7 +202,10 @@ public record Config(
             int envelopeMin,
             String authority,
             String passport,
-            Admission admission)
+            Admission admission,
+            String joinToken,
+            String joinTokenFile,
+            String delegation)
             implements Section {
         public Security {
             Check.that(sendersMax >= 1, "sendersMax must be at least 1");
@@ -211,14 +217,23 @@ public record Config(
             Check.that(
                     admission == Admission.KEY || (!authority.isEmpty() && envelopeMin == 3),
                     "admission: passport needs authority, and envelopeMin: 3");
+            Check.that(joinToken.isEmpty() || joinTokenFile.isEmpty(), "set either joinToken or joinTokenFile");
+            Check.that(
+                    !passport.isEmpty() || (joinToken + joinTokenFile + delegation).isEmpty(),
+                    "a join token or a delegation needs passport: the file in which the agent saves its passport");
+        }
+
+        /** Returns whether the agent obtains its first passport by itself. */
+        public boolean enrols() {
+            return !(joinToken + joinTokenFile + delegation).isEmpty();
         }
 
         /** Creates a section that is compatible with every release. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "", Admission.KEY);
+            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "", Admission.KEY, "", "", "");
         }
 
-        /** Omits the keys, which must not appear in a log. */
+        /** Omits the keys and the join token, which must not appear in a log. */
         @Override
         public String toString() {
             return "Security[" + keys.size() + " keys, keyFile=" + keyFile + ", signatures=" + signatures + "]";

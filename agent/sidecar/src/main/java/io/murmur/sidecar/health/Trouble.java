@@ -20,6 +20,10 @@ public enum Trouble {
     TELEMETRY(true),
     /** The passport file contains no passport that is currently valid for this agent. */
     PASSPORT(true),
+    /** The agent cannot exchange its join token for a passport, or cannot renew that passport. */
+    ENROLMENT(true),
+    /** The issuer's delegation is invalid or revoked, or expires soon. */
+    DELEGATION(true),
     /** The API's token file is invalid. */
     TOKENS(true),
     /** The API's certificate expires soon, or its files are invalid. */

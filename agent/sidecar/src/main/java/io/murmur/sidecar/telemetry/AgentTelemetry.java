@@ -192,6 +192,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case KEYRING -> AgentTrouble.KEYRING;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
+            case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;
             case QUORUM -> AgentTrouble.QUORUM;
             case PASSPORT -> null; // has its own gauge, which only agents with passports export
             case LEDGER -> null; // has its own gauge, by cause

@@ -10,6 +10,8 @@ export const REMEDIES = {
   address: ['Set agent.advertise to the address at which the others reach this agent, and restart it.', ['doctor']],
   telemetry: ['Check the telemetry receiver. The agent keeps working without it.', ['health']],
   passport: ['Have the authority issue a new passport, and replace the old file with it.', ['health']],
+  enrolment: ['Give the agent a valid join token, and check that an issuer is running and reachable.', ['health']],
+  delegation: ['Have the authority sign a new delegation, and replace the old file with it.', ['health']],
   tokens: ['Fix the tokens file. The agent reloads it automatically.', ['health']],
   certificate: ['Renew the certificate or fix its files. The agent reloads them automatically.', ['health']],
   ledger: ['Check which shard lacks a leader, a member or space.', ['ledger', 'status']],

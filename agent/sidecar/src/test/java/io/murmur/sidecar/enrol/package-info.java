@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.enrol;
+
+import org.jspecify.annotations.NullMarked;
