@@ -155,7 +155,7 @@ final class TreeProtocol {
             case TreeMessage.Referral referral -> moves.onReferral(referral, from);
             case TreeMessage.Seek seek -> moves.finder().onSeek(seek, reply);
             case TreeMessage.Discovery hail -> merge().receive(hail, from, reply);
-            case TreeMessage.CountRequest count -> counting().respond(count, reply);
+            case TreeMessage.CountRequest count -> counting().respond(count, from, reply);
             case TreeMessage.CountResponse counted -> counting().receive(counted, from);
             case TreeMessage.CountRedirect pointer -> counting().receive(pointer, from);
             case TreeMessage.AddressList addresses -> onAddressList(addresses, from);

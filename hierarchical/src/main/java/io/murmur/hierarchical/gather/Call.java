@@ -51,7 +51,7 @@ final class Call {
      */
     Call(GatherContext context, Share share, List<Contact> candidates, int bytes) {
         this.context = context;
-        this.number = context.local().random().nextLong();
+        this.number = context.local().nonce();
         this.share = share;
         this.candidates = candidates.stream()
                 .filter(candidate -> candidate.id() != context.local().id())

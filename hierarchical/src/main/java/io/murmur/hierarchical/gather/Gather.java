@@ -3,13 +3,18 @@ package io.murmur.hierarchical.gather;
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.group.LocalGroup;
+import io.murmur.hierarchical.group.Quota;
+import io.murmur.hierarchical.group.Roles;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +41,7 @@ public final class Gather {
     private static final int ADMITTED_MAX = 128;
 
     private final GatherContext context;
+    private final Quota<Long> parts;
     private final List<OwnGather<?>> own = new ArrayList<>(0);
     private final List<Service> services = new ArrayList<>(1);
     private boolean changed;
@@ -50,6 +56,7 @@ public final class Gather {
 
     public Gather(GatherContext context) {
         this.context = context;
+        this.parts = Quota.ofDatagrams(context.local());
     }
 
     /** Starts a gather. Its result is emitted by {@link #advance} as {@link GatherEvent.Completed}, by the deadline. */
@@ -92,10 +99,16 @@ public final class Gather {
                 || context.local().lifecycle().leaving()
                 || !Task.canCover(context, request.share())) {
             decline(request, GatherMessage.Stage.REFUSED, reply);
-        } else if (services.size() >= SERVICES_MAX || (request.share().isSwarm() && !admitsAnother())) {
+            return;
+        }
+        boolean admits = !isDelegated(request.share(), from);
+        if (!hasRoom(services, SERVICES_MAX, from)
+                || (admits
+                        && !hasRoom(
+                                services.stream().filter(Service::isAdmitted).toList(), admittedMax(), from))) {
             decline(request, GatherMessage.Stage.BUSY, reply);
         } else {
-            Service service = new Service(context, request, deadlineNanos);
+            Service service = new Service(context, request, deadlineNanos, parts, admits);
             var _ = service.join(request, deadlineNanos, from, reply.to());
             services.add(service);
         }
@@ -105,15 +118,38 @@ public final class Gather {
         reply.add(new Message.Extension(GatherCodec.write(new GatherMessage.Progress(request.number(), stage))));
     }
 
-    /** Bounds the rate of gathers in the swarm. Each counts until its answer expires, about a second after it ends. */
-    private boolean admitsAnother() {
+    /**
+     * Returns whether a request is a part of a gather that the top has admitted, as far as its sender shows. Any agent
+     * may request a unit when the top does not respond, but must not evade the rate limit that way.
+     */
+    private boolean isDelegated(Share share, long from) {
+        Roles roles = new Roles(context.local(), context.groups());
+        return !share.isSwarm() && ((share.level() == 0 && roles.isMember(0, from)) || roles.isNode(from));
+    }
+
+    /** Returns how many gathers may run or be retained. An answer expires about a second after its gather ends. */
+    private int admittedMax() {
         int top = context.groups().tree().top();
         LocalGroup membership = context.groups().at(top);
         int groups = membership != null && membership.leads()
                 ? context.summaries().of(top).groups()
                 : GROUPS_PER_SECOND;
-        long admitted = services.stream().filter(Service::coversSwarm).count();
-        return admitted < Math.clamp(GROUPS_PER_SECOND / Math.max(1, groups), ADMITTED_MIN, ADMITTED_MAX);
+        return Math.clamp(GROUPS_PER_SECOND / Math.max(1, groups), ADMITTED_MIN, ADMITTED_MAX);
+    }
+
+    /**
+     * Returns whether a requester may add to some services. One requester may reach the limit alone, but only half of
+     * the limit then counts against the others.
+     */
+    private static boolean hasRoom(List<Service> running, int max, long from) {
+        if (running.size() < max) {
+            return true;
+        }
+        Map<Long, Integer> byOthers = new HashMap<>();
+        running.forEach(service -> byOthers.merge(service.initiator(), 1, Integer::sum));
+        byOthers.remove(from);
+        int excess = byOthers.isEmpty() ? 0 : Collections.max(byOthers.values()) - max / 2;
+        return running.size() - Math.max(0, excess) < max;
     }
 
     /** Handles the timer. */

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.gather;
 
+import io.murmur.hierarchical.group.Quota;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ final class Service {
     private final Share share;
     private final int bytes;
     private final Task<?> task;
+    private final Quota<Long> quota;
+    private final boolean admitted;
     private final List<Requester> requesters = new ArrayList<>(1);
 
     private @Nullable Bytes answer;
@@ -43,8 +46,20 @@ final class Service {
         }
     }
 
-    /** Starts covering a request's share. */
-    Service(GatherContext context, GatherMessage.Request request, long deadlineNanos) {
+    /**
+     * Starts covering a request's share.
+     *
+     * @param quota the parts that each requester may be sent
+     * @param admitted whether it counts as a new gather, rather than as a part of one that another agent admitted
+     */
+    Service(
+            GatherContext context,
+            GatherMessage.Request request,
+            long deadlineNanos,
+            Quota<Long> quota,
+            boolean admitted) {
+        this.quota = quota;
+        this.admitted = admitted;
         this.context = context;
         this.share = request.share();
         this.bytes = request.bytes();
@@ -56,8 +71,13 @@ final class Service {
         return task;
     }
 
-    boolean coversSwarm() {
-        return share.isSwarm();
+    boolean isAdmitted() {
+        return admitted;
+    }
+
+    /** Returns the agent whose request started this. */
+    long initiator() {
+        return requesters.getFirst().id;
     }
 
     /** Handles a request if it repeats one that this serves. Returns whether it does. */
@@ -120,7 +140,9 @@ final class Service {
             if ((requester.sent & (1L << index)) == 0) {
                 int offset = index * GatherMessage.PART_BYTES;
                 Bytes part = encoded.part(offset, Math.min(GatherMessage.PART_BYTES, encoded.length() - offset));
-                if (!context.send(requester.address, new GatherMessage.Part(requester.number, index, count, part))) {
+                if (!quota.tryAcquire(requester.id)
+                        || !context.send(
+                                requester.address, new GatherMessage.Part(requester.number, index, count, part))) {
                     return false;
                 }
                 requester.sent |= 1L << index;

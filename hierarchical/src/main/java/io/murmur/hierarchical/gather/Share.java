@@ -33,6 +33,15 @@ record Share(int level, long unit, List<Long> children) {
         return unit == 0;
     }
 
+    /** Returns whether an answer for this share can have a coverage. A unit's size is unknown to the requester. */
+    boolean allows(Coverage coverage) {
+        if (level == 0 && !children.isEmpty()) {
+            return coverage.groups() == 0 && coverage.agents() <= children.size();
+        }
+        int groupsMax = level == 0 ? 1 : children.size();
+        return isSwarm() || level > 1 || groupsMax == 0 || coverage.groups() <= groupsMax;
+    }
+
     /** Returns the coverage of this share if nobody answers for it. */
     Coverage unanswered() {
         return level == 0 && !children.isEmpty()

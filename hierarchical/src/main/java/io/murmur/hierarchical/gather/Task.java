@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
@@ -214,6 +215,10 @@ final class Task<A> {
                 GatherCodec.decode(encoded, in -> Map.entry(Coverage.read(in), query.read(in)));
         if (decoded == null) {
             context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
+            coverage = coverage.plus(call.share().unanswered());
+        } else if (!call.share().allows(decoded.getKey())
+                || !query.isPossible(decoded.getValue(), decoded.getKey().agents())) {
+            context.local().refuse(from, Refusal.UNAUTHORISED);
             coverage = coverage.plus(call.share().unanswered());
         } else {
             add(decoded.getValue(), decoded.getKey());

@@ -2,6 +2,8 @@ package io.murmur.hierarchical.index;
 
 import io.murmur.hierarchical.gather.GatherContext;
 import io.murmur.hierarchical.group.LocalGroup;
+import io.murmur.hierarchical.group.Quota;
+import io.murmur.hierarchical.group.Roles;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
@@ -30,6 +32,7 @@ final class IndexContext {
     private final GatherContext agent;
     private final List<Batch> batches = new ArrayList<>(0);
     private final Map<Address, Batch> open = new LinkedHashMap<>(0);
+    private final Quota<Address> datagrams;
     private boolean retry;
 
     private static final class Batch {
@@ -44,6 +47,7 @@ final class IndexContext {
 
     IndexContext(GatherContext agent) {
         this.agent = agent;
+        this.datagrams = Quota.ofDatagrams(agent.local());
     }
 
     GatherContext agent() {
@@ -97,6 +101,14 @@ final class IndexContext {
         return topic.level() <= led() && topic.unit() == unit(topic.level());
     }
 
+    /** Returns whether a topic is for an agent: the nearest instances for the members, the others for the parent. */
+    boolean maySubscribe(Topic topic, long subscriber) {
+        Roles roles = new Roles(local(), agent.groups());
+        return topic.kind() == Topic.Kind.NEAREST
+                ? roles.isMember(topic.level(), subscriber)
+                : roles.represents(topic.level() + 1, subscriber);
+    }
+
     /** Returns the leader of the lowest group or unit that this agent does not lead, or null. */
     @Nullable
     Contact leader() {
@@ -107,14 +119,15 @@ final class IndexContext {
         return elected != null || unit == null ? elected : unit.node(0);
     }
 
-    /** Queues a message. Returns false if the send limit has no room for it. */
+    /** Queues a message. Returns false if the send limit, or the receiver's share of it, has no room. */
     boolean send(Address to, IndexMessage message) {
         Bytes encoded = IndexCodec.write(message);
         int bytes = encoded.length() + EXTENSION_BYTES;
         Batch batch = open.get(to);
         if (batch == null || batch.bytes + bytes > BATCH_BYTES) {
             SendLimiter limiter = local().limiter();
-            if (batches.size() >= limiter.available() - limiter.regularMax() / SPARED_DIVISOR) {
+            if (batches.size() >= limiter.available() - limiter.regularMax() / SPARED_DIVISOR
+                    || !datagrams.tryAcquire(to)) {
                 retry = true;
                 return false;
             }

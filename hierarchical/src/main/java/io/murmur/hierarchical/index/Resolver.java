@@ -21,6 +21,7 @@ final class Resolver {
     private final IndexContext context;
     private final Names names;
     private final String service;
+    private final long initiator;
     private final Map<Topic, Publication> publications = new LinkedHashMap<>(0);
     private final List<Level> levels = new ArrayList<>(1);
     private @Nullable Subscription above;
@@ -56,10 +57,16 @@ final class Resolver {
         }
     }
 
-    Resolver(IndexContext context, Names names, String service) {
+    Resolver(IndexContext context, Names names, String service, long initiator) {
+        this.initiator = initiator;
         this.context = context;
         this.names = names;
         this.service = service;
+    }
+
+    /** Returns the agent that first needed this service. */
+    long initiator() {
+        return initiator;
     }
 
     /** Returns the publication of a topic of this service, which the agent must lead. */

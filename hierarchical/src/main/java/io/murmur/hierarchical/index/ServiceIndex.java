@@ -100,7 +100,12 @@ public final class ServiceIndex {
         OwnLookup lookup = lookups.computeIfAbsent(service, _ -> new OwnLookup(service, context.nowNanos()));
         lookup.extend(context.nowNanos() + keepNanos);
         if (!lookup.isAnswered()) {
-            refresh(service, resolvers.computeIfAbsent(service, _ -> new Resolver(context, names, service)));
+            refresh(
+                    service,
+                    resolvers.computeIfAbsent(
+                            service,
+                            _ -> new Resolver(
+                                    context, names, service, context.local().id())));
         }
     }
 
@@ -121,7 +126,7 @@ public final class ServiceIndex {
             case null -> context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
             case IndexMessage.Subscribe request -> {
                 if (context.publishes(request.topic())) {
-                    serve(request, from, address);
+                    onSubscribe(request, from, address);
                 }
             }
             case IndexMessage message when message.topic().kind() == Topic.Kind.NAMES -> onNames(message, from);
@@ -129,9 +134,13 @@ public final class ServiceIndex {
         }
     }
 
-    private void serve(IndexMessage.Subscribe request, long from, Address address) {
+    private void onSubscribe(IndexMessage.Subscribe request, long from, Address address) {
         Topic topic = request.topic();
-        Resolver resolver = topic.kind() == Topic.Kind.NAMES ? null : admit(topic.service());
+        if (!context.maySubscribe(topic, from)) {
+            context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.STRANGER));
+            return;
+        }
+        Resolver resolver = topic.kind() == Topic.Kind.NAMES ? null : admit(topic, from);
         if (resolver == null && topic.kind() != Topic.Kind.NAMES) {
             context.local().observe(new IndexEvent.Refused(from));
             return;
@@ -149,8 +158,12 @@ public final class ServiceIndex {
     }
 
     /** Returns a service's resolver, or null if there is no room for it. A service without instances makes room. */
-    private @Nullable Resolver admit(String service) {
-        if (!resolvers.containsKey(service) && resolvers.size() >= SERVICES_MAX) {
+    private @Nullable Resolver admit(Topic topic, long from) {
+        String service = topic.service();
+        if (resolvers.containsKey(service) || !isWithinShare(topic, from)) {
+            return resolvers.get(service);
+        }
+        if (resolvers.size() >= SERVICES_MAX) {
             resolvers.entrySet().stream()
                     .filter(each -> each.getValue().isEmpty() && !lookups.containsKey(each.getKey()))
                     .map(Map.Entry::getKey)
@@ -158,8 +171,19 @@ public final class ServiceIndex {
                     .ifPresent(resolvers::remove);
         }
         return resolvers.size() >= SERVICES_MAX || bytes >= BYTES_MAX
-                ? resolvers.get(service)
-                : resolvers.computeIfAbsent(service, _ -> new Resolver(context, names, service));
+                ? null
+                : resolvers.computeIfAbsent(service, _ -> new Resolver(context, names, service, from));
+    }
+
+    /** A member may add a quarter of the services, and the leader of a child, which stands for many, three quarters. */
+    private boolean isWithinShare(Topic topic, long from) {
+        int max = topic.level() == 0 ? SERVICES_MAX / 4 : SERVICES_MAX / 4 * 3;
+        return topic.kind() != Topic.Kind.NEAREST
+                || resolvers.size() < max
+                || resolvers.values().stream()
+                                .filter(each -> each.initiator() == from)
+                                .count()
+                        < max;
     }
 
     private void onNames(IndexMessage message, long from) {

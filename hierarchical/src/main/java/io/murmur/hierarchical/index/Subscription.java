@@ -3,6 +3,7 @@ package io.murmur.hierarchical.index;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.Objects;
@@ -126,6 +127,11 @@ final class Subscription {
         Snapshot next = body != null && isValid(body) ? Snapshot.of(topic.kind(), part.status(), body) : null;
         if (next == null || next.version() != part.version()) {
             context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
+            return;
+        }
+        if (topic.kind() != Topic.Kind.NAMES
+                && !Sample.instances(next.body()).stream().allMatch(topic::covers)) {
+            context.local().refuse(from, Refusal.UNAUTHORISED);
             return;
         }
         confirm(next);

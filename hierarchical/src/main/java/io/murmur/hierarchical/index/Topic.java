@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.index;
 
+import io.murmur.hierarchical.gather.query.InstanceRow;
 import io.murmur.hierarchical.tree.Descriptor;
 
 /**
@@ -23,5 +24,10 @@ record Topic(Kind kind, int level, long unit, String service) {
         if (level > Descriptor.LEVEL_MAX || service.isEmpty() != (kind == Kind.NAMES)) {
             throw new IllegalArgumentException("invalid topic of level " + level);
         }
+    }
+
+    /** Returns whether this topic can list an instance. The groups below a unit are unknown to its parent. */
+    boolean covers(InstanceRow instance) {
+        return instance.name().equals(service) && (kind != Kind.BELOW || level > 0 || instance.group() == unit);
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.hierarchical.legacy;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.group.Roles;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
@@ -73,9 +74,14 @@ public final class LegacyDetector {
     }
 
     public void onEntryApplied(Entry entry) {
-        if (MarkerKey.OLD_RELEASE.matches(entry)) {
+        if (MarkerKey.OLD_RELEASE.matches(entry) && mayHaveOldAgents()) {
             findings().marker.update(entry);
         }
+    }
+
+    /** Where senders are proven, an old agent cannot be a member, so only a liar appears as one. */
+    private boolean mayHaveOldAgents() {
+        return !local.host().provesSenders();
     }
 
     /** Returns the evidence that the swarm has an old agent, or null if there is none. */
@@ -127,7 +133,7 @@ public final class LegacyDetector {
         if (from == leader) {
             leaderRelease = Release.NEW;
             if (isLedBy(groups.at(0), from)) {
-                legacyMembers = hello.legacyMembers();
+                legacyMembers = hello.legacyMembers() && mayHaveOldAgents();
                 if (legacyMembers) {
                     var _ = findings();
                 }
@@ -137,10 +143,10 @@ public final class LegacyDetector {
 
     /** Inspects a tree message. Returns true if it belongs to this protocol, and needs no other handling. */
     public boolean intercepts(TreeMessage message, DatagramReader datagram) {
-        if (message instanceof TreeMessage.Report report && !Hello.isIn(datagram)) {
+        if (message instanceof TreeMessage.Report report && !Hello.isIn(datagram) && mayHaveOldAgents()) {
             onOldReport(report, datagram.sender());
         } else if (message instanceof TreeMessage.Left(long group) && group == NO_GROUP) {
-            if (datagram.sender() == leader) {
+            if (datagram.sender() == leader && mayHaveOldAgents()) {
                 leaderRelease = Release.OLD;
                 var _ = findings();
             }
@@ -151,7 +157,10 @@ public final class LegacyDetector {
 
     private void onOldReport(TreeMessage.Report report, long from) {
         LocalGroup membership = groups.of(report.group());
-        if (membership == null || !membership.leads() || membership.level() != report.level()) {
+        if (membership == null
+                || !membership.leads()
+                || membership.level() != report.level()
+                || !new Roles(local, groups).isMember(report.level(), from)) {
             return;
         }
         Findings found = findings();

@@ -72,7 +72,7 @@ public final class MemberReports {
     }
 
     /** Returns whether a member or group has reported since {@code sinceNanos}. */
-    boolean reportedSince(long id, long sinceNanos) {
+    public boolean reportedSince(long id, long sinceNanos) {
         Child known = find(id);
         return known != null && known.summary != null && known.reportedNanos >= sinceNanos;
     }

@@ -5,6 +5,7 @@ import io.murmur.hierarchical.group.Census;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.group.Quota;
 import io.murmur.hierarchical.group.RateLimit;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
@@ -35,7 +36,7 @@ public final class SwarmCount {
     private static final int ATTEMPTS = 3;
     /** The maximum number of agents to which redirects can lead one request. */
     private static final int QUERIED_MAX = 16;
-    /** The maximum number of requests served per interval. Requesters retry. */
+    /** The maximum number of requests served per interval, half of it for one requester. Requesters retry. */
     private static final int RESPONSES_MAX = 8;
 
     private static final long NUMBER_MASK = 0xFFFF_FFFFL;
@@ -46,6 +47,7 @@ public final class SwarmCount {
     private final Summaries summaries;
     private Map<Integer, PendingCount> open = Collections.emptyMap();
     private final RateLimit responses;
+    private final Quota<Long> requesters;
 
     /** A count in progress. */
     private static final class PendingCount {
@@ -64,6 +66,7 @@ public final class SwarmCount {
         this.groups = groups;
         this.summaries = summaries;
         this.responses = new RateLimit(local, settings.intervalNanos(), RESPONSES_MAX);
+        this.requesters = new Quota<>(local, RESPONSES_MAX / 2);
     }
 
     /**
@@ -79,7 +82,7 @@ public final class SwarmCount {
         }
         int number;
         do {
-            number = (int) (local.random().nextLong() >>> Integer.SIZE);
+            number = (int) (local.nonce() >>> Integer.SIZE);
         } while (number == 0 || open.containsKey(number));
         open.put(number, new PendingCount());
         plan(number, 0);
@@ -182,8 +185,8 @@ public final class SwarmCount {
      * Responds to a count request. A leader with a lease sends its totals. An agent that is a follower in its highest
      * group also redirects to that group's leader.
      */
-    public void respond(TreeMessage.CountRequest count, Reply reply) {
-        if (!responses.tryAcquire()) {
+    public void respond(TreeMessage.CountRequest count, long from, Reply reply) {
+        if (!requesters.tryAcquire(from) || !responses.tryAcquire()) {
             return;
         }
         Census own = own();

@@ -5,6 +5,7 @@ import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.LostGroups;
+import io.murmur.hierarchical.group.Roles;
 import io.murmur.hierarchical.group.Seats;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.report.Summaries;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Dispatches the messages and ticks that concern lost groups, seats and the swarm's term. */
 public final class TopProtocol {
+    /** A group that is gone on another agent's word than its leader's stays listed until it misses this many reports. */
+    private static final int SILENT_REPORTS = 3;
+
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
@@ -111,7 +115,7 @@ public final class TopProtocol {
         long own = groups.tree().chain().get(level - 1).group();
         for (int i = 0; i < directory.size(); i++) {
             long group = directory.at(i).group();
-            if (group != own && losses.isGone(group)) {
+            if (group != own && losses.isGone(group) && !isReporting(level, group)) {
                 next = next.without(group);
                 summaries.reports(level).forget(group);
             }
@@ -119,6 +123,13 @@ public final class TopProtocol {
         if (next.digest() != directory.digest()) {
             groups.tree(groups.tree().with(next));
         }
+    }
+
+    /** Any member can claim that a group is gone. If it is not, its next report marks it as found. */
+    private boolean isReporting(int level, long group) {
+        long sinceNanos =
+                local.nowNanos() - SILENT_REPORTS * settings.formation().reportNanos();
+        return summaries.reports(level).reportedSince(group, sinceNanos);
     }
 
     private void fillSeats(LocalGroup unit) {
@@ -183,34 +194,37 @@ public final class TopProtocol {
                 }
                 yield null;
             }
-            case TopMessage _ when !isNeighbour(from) -> TreeEvent.Reason.STRANGER;
-            case TopMessage.Losses page -> {
+            case TopMessage.Losses page
+            when roles().isLeaderOrFollower(from) -> {
                 sync().receive(page, from, reply);
                 yield null;
             }
-            case TopMessage.SeatOffer(int level, long unit) -> {
-                boolean accepted = groups.seats().take(level, unit, from);
-                groups.addresses().put(from, reply.to());
-                reply.addUrgent(TopCodec.wrap(new TopMessage.SeatResponse(unit, accepted)));
+            case TopMessage.SeatOffer offer
+            when roles().isNeighbour(from) -> {
+                onSeatOffer(offer, from, reply);
                 yield null;
             }
-            case TopMessage.TermFloor(SwarmTerm floor) -> {
+            case TopMessage.TermFloor(SwarmTerm floor)
+            when roles().isFollower(from) -> {
                 new KnownTerm(local, groups).raiseFloor(floor);
                 yield null;
             }
+            case TopMessage _ -> TreeEvent.Reason.STRANGER;
         };
     }
 
-    /** Returns whether an agent is a member of this agent's group or of a unit above it. */
-    private boolean isNeighbour(long agent) {
-        for (int level = 0; level <= groups.tree().top(); level++) {
-            LocalGroup membership = groups.at(level);
-            if (groups.tree().member(level, agent) != null
-                    || (membership != null && membership.election().leader() == agent)) {
-                return true;
-            }
-        }
-        return local.roster().find(agent) != null;
+    private Roles roles() {
+        return new Roles(local, groups);
+    }
+
+    /** A new leader is one of the unit's nodes until its descriptor arrives. Any other is declined, and retries. */
+    private void onSeatOffer(TopMessage.SeatOffer offer, long from, Reply reply) {
+        LocalGroup seat = groups.electing(offer.unit());
+        boolean entitled = roles().represents(offer.level(), from)
+                || (seat != null && seat.election().leader() == from);
+        boolean accepted = entitled && groups.seats().take(offer.level(), offer.unit(), from);
+        groups.addresses().put(from, reply.to());
+        reply.addUrgent(TopCodec.wrap(new TopMessage.SeatResponse(offer.unit(), accepted)));
     }
 
     private TreeEvent.@Nullable Reason onSeatResponse(TopMessage.SeatResponse response, long from) {
@@ -219,7 +233,7 @@ public final class TopProtocol {
         return open != null && unit != null && open.receive(response, from, unit) ? null : TreeEvent.Reason.UNASKED;
     }
 
-    /** Accepts the announcement from a member of the group, or from a node of the unit. */
+    /** Accepts the announcement from a member or node of the group. Only its leader's unlists it at once. */
     private TreeEvent.@Nullable Reason onFarewell(long group, DatagramReader datagram) {
         for (Directory directory : groups.tree().directories()) {
             Descriptor listed = directory.find(group);
@@ -229,7 +243,8 @@ public final class TopProtocol {
             if (listed != null) {
                 groups.absences().losses().markGone(group);
                 LocalGroup unit = led(directory.unit());
-                if (unit != null) {
+                if (unit != null && listed.numberOf(datagram.sender()) == 0) {
+                    summaries.reports(unit.level()).forget(group);
                     reconcile(unit.level());
                     groups.updateMembers(unit);
                 }

@@ -9,6 +9,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.TreeLinks.Peer;
 import io.murmur.protocol.roster.Member;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +34,10 @@ final class Outsiders {
     private final LocalGroups groups;
     private final Map<Long, Peer> known = new LinkedHashMap<>();
     private final Set<Long> asked = new HashSet<>();
+
+    /** The numbers of the requests that have no response yet, by agent. */
+    private final Map<Long, Long> pending = new HashMap<>();
+
     private final long createdNanos;
 
     Outsiders(AgentContext local, LocalGroups groups) {
@@ -54,8 +59,11 @@ final class Outsiders {
             nodes.removeIf(node -> node.id() == local.id() || asked.contains(node.id()));
             for (int i = 0; i < REQUESTS_PER_CALL && !nodes.isEmpty(); i++) {
                 Contact node = nodes.remove(local.random().nextInt(nodes.size()));
-                if (!asked.contains(node.id()) && local.send(node.address(), new ValueMessage.SampleRequest().wrap())) {
+                long number = local.nonce();
+                if (!asked.contains(node.id())
+                        && local.send(node.address(), new ValueMessage.SampleRequest(number).wrap())) {
                     asked.add(node.id());
+                    pending.put(node.id(), number);
                 }
             }
         }
@@ -65,20 +73,21 @@ final class Outsiders {
     private void add(Contact agent) {
         Member member = local.roster().find(agent.id());
         if (known.size() < KNOWN_MAX && (member == null || !member.status().live())) {
-            known.put(agent.id(), new Peer(agent.id(), agent.address()));
+            known.putIfAbsent(agent.id(), new Peer(agent.id(), agent.address()));
         }
     }
 
-    /** Handles a response. Returns false if its sender was not asked. */
+    /** Handles a response. Returns false unless it is the first to a request. */
     boolean onSample(ValueMessage.Sample sample, long from) {
-        if (asked.contains(from)) {
+        boolean requested = pending.remove(from, sample.number());
+        if (requested) {
             sample.agents().forEach(this::add);
         }
-        return asked.contains(from);
+        return requested;
     }
 
     /** Returns random peers and nodes, for an agent that has asked. */
-    static ValueMessage.Sample sample(AgentContext local, KnownTree tree) {
+    static ValueMessage.Sample sample(long number, AgentContext local, KnownTree tree) {
         List<Contact> peers = new ArrayList<>();
         local.roster().forEach(member -> {
             if (member.status().live()) {
@@ -88,7 +97,7 @@ final class Outsiders {
         Set<Contact> sample = new LinkedHashSet<>();
         draw(local, nodes(tree), sample, NODES_IN_SAMPLE);
         draw(local, peers, sample, ValueMessage.SAMPLE_MAX);
-        return new ValueMessage.Sample(List.copyOf(sample));
+        return new ValueMessage.Sample(number, List.copyOf(sample));
     }
 
     private static void draw(AgentContext local, List<Contact> from, Set<Contact> to, int size) {

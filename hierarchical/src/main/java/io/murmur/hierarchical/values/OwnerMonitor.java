@@ -21,7 +21,7 @@ import java.util.Map;
  */
 final class OwnerMonitor {
     /** The number of unanswered probes, one per step, after which an owner is gone. */
-    private static final int PROBES = 6;
+    private static final int PROBES = 4;
     /** Each node waits this many steps longer than the one before, so that usually only the leader writes. */
     private static final int STEPS_PER_RANK = 12;
 
@@ -36,13 +36,15 @@ final class OwnerMonitor {
 
     /** The probing of some of the owners that name one agent, group or unit. */
     private static final class Inquiry {
+        final long number;
         final List<Presence> silent;
         /** The number of probes sent to each. Negative while a node before this one has its turn. */
         int probes;
 
         boolean answered;
 
-        Inquiry(List<Presence> sample, int rank) {
+        Inquiry(long number, List<Presence> sample, int rank) {
+            this.number = number;
             this.silent = sample;
             this.probes = -rank * STEPS_PER_RANK;
         }
@@ -63,7 +65,7 @@ final class OwnerMonitor {
         inquiries.keySet().retainAll(unlisted.keySet());
         unlisted.forEach((id, found) -> {
             if (inquiries.size() < INQUIRIES_MAX && !inquiries.containsKey(id)) {
-                inquiries.put(id, new Inquiry(sample(found.owners), found.rank));
+                inquiries.put(id, new Inquiry(local.nonce(), sample(found.owners), found.rank));
             }
         });
     }
@@ -134,7 +136,7 @@ final class OwnerMonitor {
         inquiries.forEach((id, inquiry) -> {
             if (inquiry.probes == PROBES || inquiry.silent.isEmpty()) {
                 ended.add(id);
-            } else if (inquiry.probes < 0 || probe(inquiry.silent)) {
+            } else if (inquiry.probes < 0 || probe(inquiry)) {
                 inquiry.probes++;
             }
         });
@@ -148,8 +150,9 @@ final class OwnerMonitor {
         }
     }
 
-    private boolean probe(List<Presence> targets) {
-        return targets.stream().allMatch(target -> local.send(target.address(), new ValueMessage.Probe().wrap()));
+    private boolean probe(Inquiry inquiry) {
+        return inquiry.silent.stream()
+                .allMatch(target -> local.send(target.address(), new ValueMessage.Probe(inquiry.number).wrap()));
     }
 
     /** One notice covers a group or unit if no probed owner responded, and none has named it in another place. */
@@ -170,9 +173,10 @@ final class OwnerMonitor {
         local.observe(new OwnersGone(id, count));
     }
 
-    void onAck(long owner) {
+    void onAck(long number, long owner) {
         for (Inquiry inquiry : inquiries.values()) {
-            inquiry.answered |= inquiry.silent.removeIf(presence -> presence.owner() == owner);
+            inquiry.answered |=
+                    inquiry.number == number && inquiry.silent.removeIf(presence -> presence.owner() == owner);
         }
     }
 }

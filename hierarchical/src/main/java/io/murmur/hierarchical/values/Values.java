@@ -81,18 +81,18 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
     public void receive(Bytes body, long from, Reply reply) {
         switch (ValueMessage.read(body)) {
             case null -> local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
-            case ValueMessage.Probe _ -> {
+            case ValueMessage.Probe(long number) -> {
                 if (!local.lifecycle().leaving()) {
-                    reply.addUrgent(new ValueMessage.ProbeAck().wrap());
+                    reply.addUrgent(new ValueMessage.ProbeAck(number).wrap());
                 }
             }
-            case ValueMessage.ProbeAck _ -> {
+            case ValueMessage.ProbeAck(long number) -> {
                 if (monitor != null) {
-                    monitor.onAck(from);
+                    monitor.onAck(number, from);
                 }
             }
-            case ValueMessage.SampleRequest _ ->
-                reply.add(Outsiders.sample(local, groups.tree()).wrap());
+            case ValueMessage.SampleRequest(long number) ->
+                reply.add(Outsiders.sample(number, local, groups.tree()).wrap());
             case ValueMessage.Sample sample -> {
                 if (outsiders == null || !outsiders.onSample(sample, from)) {
                     local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.UNASKED));

@@ -14,17 +14,21 @@ import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A tree that grows from one agent, in groups of at most {@code groupMax}, on a simulated network. */
 public final class GrownTree {
@@ -73,6 +77,37 @@ public final class GrownTree {
                 .filter(swarm::runs)
                 .filter(condition)
                 .boxed()
+                .toList();
+    }
+
+    /** Returns the running agents that lead this many levels. */
+    public List<Integer> leading(int levels) {
+        return agents(agent -> hierarchy(agent).led(swarm.nowNanos()).size() == levels);
+    }
+
+    /** Returns the leader of an agent's group or unit at a level. */
+    public int leader(int agent, int level) {
+        Descriptor unit = hierarchy(agent).tree().chain().get(level);
+        return agents(other -> unit.numberOf(Swarm.member(other).id()) == 0).getFirst();
+    }
+
+    /** Delivers a message under its sender's own id, without that agent's kernel. */
+    public void inject(int from, int to, Bytes body) {
+        Datagram datagram = Datagram.from(Swarm.member(from).id(), new Message.Extension(body));
+        swarm.deliver(
+                Swarm.address(from),
+                to,
+                datagram.withGroup(swarm.group(from), Scope.SWARM).encoded(),
+                0);
+    }
+
+    /** Returns the messages of a family that one agent has sent to another since the history was cleared. */
+    public List<Bytes> sent(int from, int to, int family) {
+        return swarm.history().sendings().stream()
+                .filter(sending -> sending.from() == from && sending.sent().to().equals(Swarm.address(to)))
+                .flatMap(sending -> sending.sent().messages().stream())
+                .flatMap(message -> message instanceof Message.Extension(Bytes body) ? Stream.of(body) : Stream.empty())
+                .filter(body -> body.first() == family)
                 .toList();
     }
 

@@ -13,10 +13,14 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -154,6 +158,33 @@ class OwnerScenarioTest {
                 .getFirst();
         owned.values.groupOf(leader).forEach(owned.swarm::crash);
         owned.assertGoneWithin(seconds * SECOND);
+    }
+
+    @Test
+    void aLiveOwnerRefutesFalseNoticesBeforeItsKeysAreHidden() {
+        Owned owned = Owned.of(new GrownTree(16, 8, 1));
+        Swarm swarm = owned.swarm;
+        int liar = owned.values
+                .tree()
+                .agents(agent -> swarm.group(agent) != swarm.group(0))
+                .getFirst();
+        Bytes name = new RecordWriter()
+                .bytes(Bytes.of(Swarm.bytes("murmur/gone/")))
+                .u64(swarm.group(0))
+                .toBytes();
+        byte[] key = OwnedKey.of(Hash.of(Swarm.member(liar).id(), 0, 0, 0), name.toArray());
+        for (int i = 0; i < 40; i++) {
+            swarm.act(liar, agent -> agent.put(swarm.nowNanos(), key, new byte[0], Scope.SWARM));
+            swarm.run(SECOND / 10);
+        }
+        swarm.run(2 * SECOND);
+        assertTrue(
+                swarm.history()
+                        .events(Event.EntryWritten.class)
+                        .anyMatch(written ->
+                                written.entry().owner() == Swarm.member(0).id()),
+                "a refutation");
+        owned.assertNeverHidden(_ -> true, _ -> true);
     }
 
     @Test

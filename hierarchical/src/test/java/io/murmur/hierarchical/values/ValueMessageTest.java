@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ValueMessageTest {
     private static ValueMessage sample(int size) {
         return new ValueMessage.Sample(
-                IntStream.range(0, size).mapToObj(Scene::contact).toList());
+                4, IntStream.range(0, size).mapToObj(Scene::contact).toList());
     }
 
     private static Bytes body(ValueMessage message) {
@@ -24,9 +24,9 @@ class ValueMessageTest {
     @Test
     void decodesExactlyWhatWasEncoded() {
         for (ValueMessage message : List.of(
-                new ValueMessage.Probe(),
-                new ValueMessage.ProbeAck(),
-                new ValueMessage.SampleRequest(),
+                new ValueMessage.Probe(1),
+                new ValueMessage.ProbeAck(2),
+                new ValueMessage.SampleRequest(3),
                 sample(ValueMessage.SAMPLE_MAX))) {
             Bytes body = body(message);
             assertEquals(message, ValueMessage.read(body));

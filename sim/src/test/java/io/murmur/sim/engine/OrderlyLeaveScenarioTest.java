@@ -53,7 +53,8 @@ class OrderlyLeaveScenarioTest {
                 rounds.add(stop(tree, index));
                 tree.run(seed % 2 == 0 ? 6 : 1);
                 tree.restart(index);
-                assertTrue(tree.await(15, tree::isOne), tree::describe);
+                // An agent whose group has merged meanwhile waits 10 s, and its return may split another.
+                assertTrue(tree.await(20, tree::isOne), tree::describe);
                 tree.run(2);
             }
             assertTrue(rounds.stream().filter(each -> each >= LIMIT_ROUNDS).count() <= 3, rounds.toString());

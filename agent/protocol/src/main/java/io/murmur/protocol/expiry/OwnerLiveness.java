@@ -32,7 +32,10 @@ public final class OwnerLiveness {
     private static final long FRESH_MILLIS = 2_000;
 
     private static final long GRACE_MILLIS_MAX = 30_000;
-    /** There is no delay for a presence that arrived this recently: an agent that starts must not show dead keys. */
+
+    /** Any member can write a notice, so even a fresh one waits until a live owner has had time to refute it. */
+    private static final long REFUTATION_MILLIS = 800;
+    /** There is no delay for an old presence that arrived this recently: an agent that starts must not show dead keys. */
     private static final long CATCH_UP_MILLIS = 5_000;
 
     private final AgentContext local;
@@ -63,7 +66,8 @@ public final class OwnerLiveness {
         /** Whether its presence is deleted. */
         boolean withdrawn;
 
-        long presenceArrivedMillis;
+        /** Until when a notice takes effect at once. */
+        long catchingUpMillis;
         /** When a notice takes effect. */
         long voidMillis = Long.MAX_VALUE;
         /** When its latest swarm-scoped record was written. */
@@ -130,8 +134,9 @@ public final class OwnerLiveness {
         Presence presence = Presence.read(entry);
         owner.presence = presence;
         owner.withdrawn = entry.isTombstone();
-        owner.presenceArrivedMillis = local.nowMillis();
-        owner.voidMillis = presence != null && isVoid(presence) ? 0 : Long.MAX_VALUE;
+        long now = local.nowMillis();
+        owner.catchingUpMillis = now - Version.millis(entry.version()) > FRESH_MILLIS ? now + CATCH_UP_MILLIS : 0;
+        owner.voidMillis = presence != null && isVoid(presence) ? voidMillis(owner, REFUTATION_MILLIS) : Long.MAX_VALUE;
         touched.add(owner);
     }
 
@@ -141,15 +146,19 @@ public final class OwnerLiveness {
             notices.pollFirstEntry();
         }
         notices.putLast(id, Math.max(version, notices.getOrDefault(id, Version.NEVER)));
-        long grace = Math.clamp(now - Version.millis(version) - FRESH_MILLIS, 0, GRACE_MILLIS_MAX);
+        long grace = Math.clamp(now - Version.millis(version) - FRESH_MILLIS, REFUTATION_MILLIS, GRACE_MILLIS_MAX);
         for (Owner owner : owners.values()) {
             Presence presence = owner.presence;
             if (presence != null && presence.version() < version && presence.names(id)) {
-                boolean catchingUp = now - owner.presenceArrivedMillis < CATCH_UP_MILLIS;
-                owner.voidMillis = Math.min(owner.voidMillis, catchingUp || grace == 0 ? 0 : now + grace);
+
+                owner.voidMillis = Math.min(owner.voidMillis, voidMillis(owner, grace));
                 touched.add(owner);
             }
         }
+    }
+
+    private long voidMillis(Owner owner, long graceMillis) {
+        return local.nowMillis() < owner.catchingUpMillis ? 0 : local.nowMillis() + graceMillis;
     }
 
     /** Returns whether a notice voids a presence. */

@@ -35,6 +35,11 @@ public interface GatherQuery<A> {
         return false;
     }
 
+    /** Returns whether this many agents can have given an answer. */
+    default boolean isPossible(A answer, int agents) {
+        return true;
+    }
+
     /** Returns the claims that the agent which answers for a group must make there. */
     default List<Member> claims(GroupState group) {
         return List.of();

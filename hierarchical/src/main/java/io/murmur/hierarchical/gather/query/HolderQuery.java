@@ -38,6 +38,11 @@ public record HolderQuery(Hash key, long version) implements GatherQuery<Integer
     }
 
     @Override
+    public boolean isPossible(Integer holders, int agents) {
+        return holders <= agents;
+    }
+
+    @Override
     public void write(RecordWriter to) {
         to.u8(Queries.HOLDERS).hash(key).u64(version);
     }
