@@ -93,7 +93,7 @@ final class FlatMembership implements Host {
     /** Handles the membership messages of a datagram from group 0. */
     void receive(DatagramReader datagram, Address from) {
         flat.now(local.nowNanos());
-        membership.applyClaims(datagram);
+        membership.applyClaims(datagram, from);
         Reply reply = local.tools().reply().reset(flat, from, Scope.SWARM);
         for (int i = 0; i < datagram.size(); i++) {
             if (handles(datagram.message(i), datagram)) {
@@ -106,18 +106,18 @@ final class FlatMembership implements Host {
 
     private void handle(Message message, DatagramReader datagram, Reply reply) {
         switch (message) {
-            case Message.Join join -> membership.onJoin(join, true, reply);
+            case Message.Join join -> membership.onJoin(join, datagram.sender(), true, reply);
             case Message.Rosters rosters -> membership.rosters().compare(rosters, reply);
             case Message.Ping ping -> {
-                membership.onPing(ping, datagram.sender(), reply);
+                membership.onPing(ping, datagram, reply);
                 compareRosters(datagram, reply);
             }
             case Message.Ack ack -> {
                 reply.flush();
-                membership.prober().onAck(ack, datagram.sender());
+                membership.onAck(ack, datagram.sender());
                 compareRosters(datagram, reply);
             }
-            case Message.Nack nack -> membership.prober().onNack(nack);
+            case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
             case Message.PingRequest request -> membership.onPingRequest(request, reply);
             default -> {} // claims are already applied
         }
@@ -212,6 +212,11 @@ final class FlatMembership implements Host {
     @Override
     public boolean provesSenders() {
         return local.host().provesSenders();
+    }
+
+    @Override
+    public long nonce(long fallback) {
+        return local.host().nonce(fallback);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class DatagramHandler {
         }
         if (datagram.hasUpdates()) {
             if (isOfOwnGroup(datagram)) {
-                membership.applyClaims(datagram);
+                membership.applyClaims(datagram, from);
             }
             gossip.merger().mergeReceived(datagram, reply);
         }
@@ -87,7 +87,7 @@ final class DatagramHandler {
             case Message.Chunk chunk -> gossip.onChunk(chunk, reply, datagram.sender());
             case Message.Join join -> {
                 if (!extension.handlesJoin(join, datagram, reply)) {
-                    membership.onJoin(join, isOfOwnGroup(datagram), reply);
+                    membership.onJoin(join, datagram.sender(), isOfOwnGroup(datagram), reply);
                 }
             }
             case Message.Rosters rosters -> {
@@ -96,15 +96,15 @@ final class DatagramHandler {
                 }
             }
             case Message.Ping ping -> {
-                membership.onPing(ping, datagram.sender(), reply);
+                membership.onPing(ping, datagram, reply);
                 compareDigests(datagram, reply);
             }
             case Message.Ack ack -> {
                 reply.flush();
-                membership.prober().onAck(ack, datagram.sender());
+                membership.onAck(ack, datagram.sender());
                 compareDigests(datagram, reply);
             }
-            case Message.Nack nack -> membership.prober().onNack(nack);
+            case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
             case Message.PingRequest request -> membership.onPingRequest(request, reply);
             case Message.Extension extended -> extension.receive(extended.body(), datagram, reply);
         }

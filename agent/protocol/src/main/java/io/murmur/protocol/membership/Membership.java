@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The SWIM state machine: applies claims about members from probes, gossip and other agents' rosters. The higher
  * incarnation wins, then the more severe status. An agent refutes a claim about itself by raising its incarnation,
- * which no other agent may do.
+ * which no other agent may do. A third party's claim that would remove or move a member goes to {@link ClaimVerifier}.
  */
 public final class Membership implements Piggyback {
     private static final int RETRANSMIT_MULTIPLIER = 4;
     private static final int SMALL_SWARM_MAX = 12;
+    /** Incarnations wrap around, so unchecked leaps could form a cycle of claims that override each other for ever. */
+    private static final long LEAP_MAX = 1L << 32;
 
     private final AgentContext local;
     private final MembershipSettings settings;
@@ -31,8 +33,8 @@ public final class Membership implements Piggyback {
     private final Prober prober;
     private final SwarmDiscovery discovery;
     private final Extension extension;
-    /** Null until a member is suspected. */
-    private @Nullable Suspicions suspicions;
+    /** Null until a claim needs verification. */
+    private @Nullable ClaimVerifier verifier;
 
     /** Null until there is a sign of a duplicate identity. */
     private @Nullable DuplicateDetector duplicates;
@@ -60,22 +62,76 @@ public final class Membership implements Piggyback {
 
     /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
-        return prober.count() + (claims.isEmpty() ? 0 : 1);
+        return (prober.isIdle() ? 0 : 1) + (claims.isEmpty() ? 0 : 1);
     }
 
     public SwarmDiscovery discovery() {
         return discovery;
     }
 
-    /** Applies the claims in a datagram. */
-    public void applyClaims(DatagramReader datagram) {
+    /** Applies the claims in a datagram, or queues them for verification. */
+    public void applyClaims(DatagramReader datagram, Address from) {
+        long sender = datagram.sender();
         for (int i = 0; i < datagram.size(); i++) {
             switch (datagram.message(i)) {
-                case Message.Update update -> onClaim(update.member(), update.source(), true);
-                case Message.Known known -> onClaim(known.member(), datagram.sender(), false);
+                case Message.Update update -> receive(update.member(), update.source(), true, sender, from);
+                case Message.Known known -> receive(known.member(), sender, false, sender, from);
                 default -> {}
             }
         }
+    }
+
+    private void receive(Member claimed, long source, boolean broadcast, long sender, Address from) {
+        if (claimed.id() == local.id()) {
+            onClaimAboutSelf(claimed);
+            return;
+        }
+        if (sender == claimed.id() && verifier != null) {
+            verifier.onOwnClaim(claimed);
+        }
+        Member current = local.roster().find(claimed.id());
+        if (current == null && !replaces(claimed) && isRecentDeath(claimed, source) && hasRoom()) {
+            verifier().open(Check.Kind.DEPARTURE, claimed, source, sender);
+        } else if (current == null || !claimed.overrides(current) || isFirstHand(claimed, current, sender, from)) {
+            apply(claimed, current, source, broadcast);
+        } else {
+            receiveHearsay(claimed, current, source, broadcast, sender);
+        }
+    }
+
+    /** Returns whether the member itself sent a claim. A new address counts only if the claim came from there. */
+    private boolean isFirstHand(Member claimed, Member current, long sender, Address from) {
+        boolean stays = claimed.address().equals(current.address());
+        boolean authentic =
+                from.equals(claimed.address()) || (stays && local.host().provesSenders());
+        boolean own = claimed.status() == Status.ALIVE || (claimed.status() == Status.LEFT && stays);
+        return own && authentic && sender == claimed.id();
+    }
+
+    /** Handles a third party's claim that overrides the current one. An accusation never moves or renames a member. */
+    private void receiveHearsay(Member claimed, Member current, long source, boolean broadcast, long sender) {
+        long leap = (claimed.incarnation() - current.incarnation()) & Long.MAX_VALUE;
+        boolean moves = leap > 0 && !claimed.address().equals(current.address());
+        if (claimed.status().live() && (moves || leap > LEAP_MAX)) {
+            if (!claimed.address().equals(local.self().address())) {
+                verifier().open(Check.Kind.PRESENCE, claimed.with(Status.ALIVE), claimed.id(), sender);
+            }
+        } else if (claimed.status() == Status.ALIVE) {
+            apply(claimed, current, source, broadcast);
+        } else {
+            Member accused = current.with((leap > LEAP_MAX ? current : claimed).incarnation(), claimed.status());
+            if (accused.overrides(current)) {
+                verifier().onAccusation(accused, current, source, sender);
+            }
+        }
+    }
+
+    private boolean isRecentDeath(Member claimed, long source) {
+        return DepartedMembers.isRecentDeath(claimed, source, local.nowMillis(), settings);
+    }
+
+    private boolean hasRoom() {
+        return local.roster().size() < settings.membersMax();
     }
 
     /** Applies a claim made by this agent. A claim about the agent itself announces it to a new group. */
@@ -84,31 +140,29 @@ public final class Membership implements Piggyback {
             claims.clear();
             claims.add(member, local.id());
         } else if (member.status() == Status.DEAD && local.roster().find(member.id()) == null) {
-            onClaim(
-                    member,
-                    local.nowMillis(),
-                    true); // a dead member of a former group; the source is the time of death
+            apply(member, local.nowMillis(), true); // a dead member of a former group, with the time of death
         } else {
-            onClaim(member, local.id(), true);
+            apply(member, local.id(), true);
         }
     }
 
     /** Restores dead members from a previous run, unless they died too long ago. */
     public void restoreDead(List<Departure> dead) {
-        dead.forEach(departure -> onClaim(departure.member(), departure.sinceMillis(), false));
+        dead.forEach(departure -> apply(departure.member(), departure.sinceMillis(), false));
     }
 
-    private void onClaim(Member claimed, long source, boolean broadcast) {
+    /** Applies a claim that is this agent's own, or that it has verified. */
+    void apply(Member claimed, long source, boolean broadcast) {
         if (claimed.id() == local.id()) {
             onClaimAboutSelf(claimed);
-            return;
+        } else {
+            apply(claimed, local.roster().find(claimed.id()), source, broadcast);
         }
-        Member current = local.roster().find(claimed.id());
+    }
+
+    private void apply(Member claimed, @Nullable Member current, long source, boolean broadcast) {
         if (current == null) {
-            boolean relevant = claimed.status().live()
-                    || replaces(claimed)
-                    || DepartedMembers.isRecentDeath(claimed, source, local.nowMillis(), settings);
-            if (relevant && local.roster().size() < settings.membersMax()) {
+            if ((claimed.status().live() || replaces(claimed) || isRecentDeath(claimed, source)) && hasRoom()) {
                 applyClaim(claimed, null, source, broadcast && claimed.status().live());
             }
         } else if (claimed.overrides(current)) {
@@ -154,7 +208,7 @@ public final class Membership implements Piggyback {
 
     /**
      * Refutes a claim about this agent that it did not make. Being suspected suggests that this agent is slow, so it
-     * also raises the local health multiplier (Lifeguard §IV-A).
+     * also raises the local health multiplier (Lifeguard §IV-A), unless false accusations are common.
      */
     private void onClaimAboutSelf(Member claimed) {
         Member self = local.self();
@@ -165,7 +219,9 @@ public final class Membership implements Piggyback {
         if (self.status() != Status.LEFT && (later || conflicting)) {
             refute(claimed.incarnation());
             if (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD) {
-                prober.changeAwareness(1);
+                Credibility credibility = verifier().credibility();
+                prober.changeAwareness(credibility.isDoubtful() ? 0 : 1);
+                credibility.onRefutation();
             }
         }
     }
@@ -195,10 +251,11 @@ public final class Membership implements Piggyback {
         if (broadcast || replaced) {
             claims.add(member, forwarded);
         }
+        if (verifier != null) {
+            verifier.onApplied(member);
+        }
         if (member.status() == Status.SUSPECT) {
             startSuspicion(member, source);
-        } else if (suspicions != null) {
-            suspicions.cancel(member.id());
         }
         discovery.onClaim(member, forwarded);
     }
@@ -241,38 +298,32 @@ public final class Membership implements Piggyback {
     }
 
     private void startSuspicion(Member member, long source) {
-        suspicions().start(member, source);
+        verifier().suspect(member, source);
         int live = local.roster().live();
         boolean eager = local.random().nextDouble() * live < settings.eagerProbes();
-        if (source != local.id() && eager && !prober.probing(member.id())) {
-            prober.probe(member, null, 0);
+        if (source != local.id() && eager) {
+            prober.probeEagerly(member);
         }
     }
 
     private void confirm(Member member, long accuser) {
-        if (suspicions().confirm(member.id(), accuser)) {
+        if (verifier().confirm(member.id(), accuser)) {
             claims.add(member, accuser);
         }
     }
 
-    private Suspicions suspicions() {
-        Suspicions known = suspicions;
+    private ClaimVerifier verifier() {
+        ClaimVerifier known = verifier;
         if (known == null) {
-            known = new Suspicions(local, settings);
-            suspicions = known;
+            known = new ClaimVerifier(local, settings, this);
+            verifier = known;
         }
         return known;
     }
 
-    /** Handles the suspicion timer, and declares overdue suspects dead. */
+    /** Handles the timer of suspicions and other checks. */
     public void onSuspicionTimer(long turn) {
-        Suspicions all = suspicions();
-        for (Member unresponsive : all.expire(turn)) {
-            if (local.roster().find(unresponsive.id()) != null) {
-                applyClaim(unresponsive.with(Status.DEAD), Status.SUSPECT, local.id(), true);
-            }
-        }
-        all.scheduleNext();
+        verifier().onTimer(turn);
     }
 
     public Prober prober() {
@@ -280,17 +331,38 @@ public final class Membership implements Piggyback {
     }
 
     /**
-     * Acknowledges a ping. If it came from an address other than the member's, there is either a NAT in between or a
+     * Acknowledges a ping, and confirms or refutes any claim about this agent in it. If it came from an address other than the member's, there is either a NAT in between or a
      * duplicate identity. The member is notified, at a limited rate, so that it can find out which.
      */
-    public void onPing(Message.Ping message, long sender, Reply reply) {
+    public void onPing(Message.Ping message, DatagramReader datagram, Reply reply) {
         if (message.target() == local.id()) {
+            if (datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
+                reply.addUrgent(new Message.Update(local.self(), local.id()));
+            }
             reply.addUrgent(new Message.Ack(message.sequence()));
         }
-        Member current = local.roster().find(sender);
+        Member current = local.roster().find(datagram.sender());
         if (current != null && !current.address().equals(reply.to())) {
             reply.flush();
             duplicates().warn(current, current.at(reply.to()), settings.healIntervalNanos());
+        }
+    }
+
+    private boolean hasClaimAboutSelf(DatagramReader datagram) {
+        for (int i = 0; i < datagram.size(); i++) {
+            if (datagram.message(i) instanceof Message.Update update
+                    && update.member().id() == local.id()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Handles an ack, after the claims in its datagram. */
+    public void onAck(Message.Ack message, long sender) {
+        Check check = prober.onAck(message, sender);
+        if (check != null) {
+            verifier().onAck(check, sender == check.claim.id());
         }
     }
 
@@ -300,14 +372,16 @@ public final class Membership implements Piggyback {
         Address address = message.address();
         Member target = current != null ? current : new Member(message.target(), address, 0, Status.ALIVE, "");
         reply.flush();
-        prober.probe(target, reply.to(), message.sequence());
+        prober.relay(target, reply.to(), message.sequence());
     }
 
     /** Handles a probe timeout. */
     public void onProbeTimeout(long turn) {
-        Member unresponsive = prober.onTimeout(turn);
-        if (unresponsive != null) {
-            suspect(unresponsive);
+        Probe failed = prober.onTimeout(turn);
+        if (failed != null && failed.check != null) {
+            verifier().onFailure(failed.check, failed);
+        } else if (failed != null) {
+            suspect(failed.target);
         }
     }
 
@@ -327,10 +401,10 @@ public final class Membership implements Piggyback {
      *
      * @param sameGroup whether the sender already belongs to this group
      */
-    public void onJoin(Message.Join message, boolean sameGroup, Reply reply) {
+    public void onJoin(Message.Join message, long sender, boolean sameGroup, Reply reply) {
         reply.flush(); // applying the claim may send datagrams, so the reply must be closed first
         if (sameGroup) {
-            onClaim(message.self(), message.self().id(), true);
+            receive(message.self(), message.self().id(), true, sender, reply.to());
         }
         if (!reply.to().equals(message.self().address())) {
             duplicates().warn(message.self(), message.self().at(reply.to()), 1);

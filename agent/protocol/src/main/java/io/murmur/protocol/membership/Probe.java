@@ -6,28 +6,53 @@ import org.jspecify.annotations.Nullable;
 
 /** A probe in flight. */
 final class Probe {
+    private static final long[] NO_RELAYS = {};
+
     final int sequence;
     final Member target;
     final long startNanos;
     /** The agent that requested this probe, or null if it is local. The result goes there, with its sequence number. */
-    final @Nullable Address requester;
+    @Nullable
+    Address requester;
 
-    final int requesterSequence;
-    /** The number of relays used; 0 during the direct probe. */
-    int relays;
-    /** The number of relays that responded with a nack. */
-    int nacks;
+    int requesterSequence;
+    /** The check that this probe belongs to, or null. */
+    @Nullable
+    Check check;
+    /** The ids of the relays; empty during the direct probe. */
+    long[] relays = NO_RELAYS;
+    /** One bit for each relay that responded with a nack. */
+    private long nacked;
 
-    boolean relaying;
+    boolean retried;
+    /** Whether the send budget prevented a ping. */
+    boolean throttled;
 
     @Nullable
     Probe next;
 
-    Probe(int sequence, Member target, long startNanos, @Nullable Address requester, int requesterSequence) {
+    Probe(int sequence, Member target, long startNanos) {
         this.sequence = sequence;
         this.target = target;
         this.startNanos = startNanos;
-        this.requester = requester;
-        this.requesterSequence = requesterSequence;
+    }
+
+    /** Returns the index of a relay, or -1 if the member is not one. */
+    int relayIndex(long id) {
+        for (int i = 0; i < relays.length; i++) {
+            if (relays[i] == id) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    void onNack(long sender) {
+        int index = relayIndex(sender);
+        nacked |= index < 0 ? 0 : 1L << index;
+    }
+
+    int nacks() {
+        return Long.bitCount(nacked);
     }
 }

@@ -10,6 +10,8 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.util.Arrays;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +22,12 @@ import org.jspecify.annotations.Nullable;
  * slots with a random stride that is coprime to their number.
  */
 public final class Prober {
-    private static final int PROBES_MAX = 32;
-    /** The maximum number of concurrent probes triggered by peers. The rest is reserved for the agent's own. */
-    private static final int CAUSED_BY_OTHERS_MAX = 24;
+    /** The maximum number of concurrent probes on behalf of peers, in all and for one of them. */
+    private static final int RELAYED_MAX = 128;
+
+    private static final int RELAYED_PER_PEER_MAX = 32;
+    /** Eager probes start only while fewer probes than this are in flight. */
+    private static final int EAGER_MAX = 24;
     /** Allows for a roster with many dead members, where draws often fail. */
     private static final int DRAWS_PER_RELAY = 4;
 
@@ -62,9 +67,13 @@ public final class Prober {
         }
         Member target = nextTarget();
         if (target != null) {
-            startProbe(target, null, 0);
+            start(newProbe(target));
         }
         scheduleNext(local.random().jittered(scaled(settings.probeIntervalNanos())));
+    }
+
+    int awareness() {
+        return awareness;
     }
 
     /** Adjusts the local health multiplier, within its bounds. */
@@ -126,63 +135,78 @@ public final class Prober {
         return odd == 1;
     }
 
-    /**
-     * Starts a probe that a peer triggered.
-     *
-     * @param requester the agent that sent the ping request, or null for an eager probe
-     */
-    void probe(Member target, @Nullable Address requester, int requesterSequence) {
-        if (count() < CAUSED_BY_OTHERS_MAX) {
-            startProbe(target, requester, requesterSequence);
+    /** Probes a new suspect, unless that is under way or many probes are in flight. */
+    void probeEagerly(Member suspect) {
+        int own = count(probe -> probe.requester == null);
+        if (own < EAGER_MAX && count(probe -> probe.requester == null && probe.target.id() == suspect.id()) == 0) {
+            start(newProbe(suspect));
         }
     }
 
-    private void startProbe(Member target, @Nullable Address requester, int requesterSequence) {
-        if (count() >= PROBES_MAX) {
-            return;
+    /** Probes a member on behalf of a peer, within the limits. */
+    void relay(Member target, Address requester, int requesterSequence) {
+        if (count(probe -> probe.requester != null) < RELAYED_MAX
+                && count(probe -> requester.equals(probe.requester)) < RELAYED_PER_PEER_MAX) {
+            Probe probe = newProbe(target);
+            probe.requester = requester;
+            probe.requesterSequence = requesterSequence;
+            start(probe);
         }
-        Probe probe = new Probe(++sequence, target, local.nowNanos(), requester, requesterSequence);
+    }
+
+    /** Probes the member that a claim is about, at the claim's address. */
+    void check(Check check) {
+        Probe probe = newProbe(check.claim);
+        probe.check = check;
+        start(probe);
+    }
+
+    /** Returns the number of checks' probes in flight. */
+    int checks() {
+        return count(probe -> probe.check != null);
+    }
+
+    /** The sequence number is unpredictable, so that only an agent that received it can acknowledge it. */
+    private Probe newProbe(Member target) {
+        return new Probe((int) local.host().nonce(++sequence), target, local.nowNanos());
+    }
+
+    private void start(Probe probe) {
         probe.next = open;
         open = probe;
-        ping(probe, target);
+        ping(probe, probe.target);
         scheduleTimeout(probe);
     }
 
-    /** Returns whether one of this agent's own probes of the member is in flight. */
-    boolean probing(long id) {
-        for (Probe probe = open; probe != null; probe = probe.next) {
-            if (probe.target.id() == id && probe.requester == null) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Sends a ping. A suspect also receives the suspicion, so that it can refute it (Lifeguard's buddy system). */
+    /**
+     * Sends a ping. It carries the suspicion (Lifeguard's buddy system) or the claim that is being checked, so that the
+     * member can refute it.
+     */
     private void ping(Probe probe, @Nullable Member current) {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
         datagram.write(new Message.Ping(probe.sequence, probe.target.id()));
-        if (current != null && current.status() == Status.SUSPECT) {
+        if (probe.check != null) {
+            datagram.update(probe.target, local.id());
+        } else if (current != null && current.status() == Status.SUSPECT) {
             datagram.update(current, local.id());
         }
         claims.fill(datagram, datagram.capacity());
         discovery.piggybackDead(datagram::write);
-        local.sendUrgent(to, datagram);
+        probe.throttled |= !local.sendUrgent(to, datagram);
     }
 
+    /** A slow agent repeats a check's probe instead of waiting longer. */
     private void scheduleTimeout(Probe probe) {
-        long timeout = scaled(settings.probeTimeoutNanos());
+        long timeout = probe.check == null ? scaled(settings.probeTimeoutNanos()) : settings.probeTimeoutNanos();
         // a relay must send its nack before the requester times out
         long delay = probe.requester == null ? timeout : timeout * 4 / 5;
         local.schedule(delay, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
     }
 
-    /**
-     * Handles a probe timeout. Returns the target if the direct and indirect probes have all failed, otherwise null.
-     */
+    /** Handles a probe timeout. Returns the probe if it is this agent's own and has failed, otherwise null. */
     @Nullable
-    Member onTimeout(long probeSequence) {
+    Probe onTimeout(long probeSequence) {
         Probe probe = find((int) probeSequence);
         if (probe == null) {
             return null;
@@ -190,39 +214,36 @@ public final class Prober {
         if (probe.requester != null) {
             remove(probe);
             local.sendUrgent(probe.requester, new Message.Nack(probe.requesterSequence));
-        } else if (!probe.relaying) {
-            relay(probe);
+        } else if (!probe.retried) {
+            probe.retried = true;
+            ping(probe, local.roster().find(probe.target.id()));
+            if (probe.check == null || probe.check.usesRelays()) {
+                requestRelays(probe);
+            }
             scheduleTimeout(probe);
         } else {
             remove(probe);
             fail(probe);
-            return probe.target;
+            return probe;
         }
         return null;
     }
 
-    private void relay(Probe probe) {
-        probe.relaying = true;
-        ping(probe, local.roster().find(probe.target.id()));
-        long[] chosen = new long[relays()];
-        for (int i = 0; probe.relays < chosen.length && i < DRAWS_PER_RELAY * chosen.length; i++) {
+    private void requestRelays(Probe probe) {
+        int wanted = relays();
+        for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
             Member relay = local.randomPeer();
-            if (relay != null && relay.id() != probe.target.id() && !contains(chosen, probe.relays, relay.id())) {
-                chosen[probe.relays++] = relay.id();
-                local.sendUrgent(
-                        relay.address(),
-                        new Message.PingRequest(probe.sequence, probe.target.id(), probe.target.address()));
+            if (relay != null && relay.id() != probe.target.id() && probe.relayIndex(relay.id()) < 0) {
+                probe.relays = Arrays.copyOf(probe.relays, probe.relays.length + 1);
+                probe.relays[probe.relays.length - 1] = relay.id();
+                DatagramWriter datagram = local.open(relay.address());
+                datagram.write(new Message.PingRequest(probe.sequence, probe.target.id(), probe.target.address()));
+                if (probe.check instanceof Suspicion suspicion) { // so that the relay's ping carries it too
+                    datagram.update(suspicion.claim, suspicion.source);
+                }
+                local.sendUrgent(relay.address(), datagram);
             }
         }
-    }
-
-    private static boolean contains(long[] ids, int count, long wanted) {
-        for (int i = 0; i < count; i++) {
-            if (ids[i] == wanted) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**
@@ -239,31 +260,48 @@ public final class Prober {
     private void fail(Probe probe) {
         local.observe(
                 new Event.ProbeCompleted(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
-        // a nack proves that the local link works; each missing one suggests a local problem
-        changeAwareness(probe.relays > 0 ? probe.relays - probe.nacks : 1);
+        if (probe.check == null) {
+            // a nack proves that the local link works; each missing one suggests a local problem
+            changeAwareness(probe.relays.length > 0 ? probe.relays.length - probe.nacks() : 1);
+        }
     }
 
-    /** Handles an ack from the target, or one forwarded by a relay. */
-    public void onAck(Message.Ack message, long sender) {
+    /** Handles an ack from the target or from one of the relays. Returns the check that it ends, or null. */
+    @Nullable
+    Check onAck(Message.Ack message, long sender) {
         Probe probe = find(message.sequence());
-        if (probe == null) {
-            return;
+        if (probe == null || (sender != probe.target.id() && probe.relayIndex(sender) < 0)) {
+            return null;
         }
         remove(probe);
         if (probe.requester != null) {
-            local.sendUrgent(probe.requester, new Message.Ack(probe.requesterSequence));
-            return;
+            forwardAck(probe, probe.requester);
+            return null;
         }
-        changeAwareness(-1);
+        if (probe.check == null) {
+            changeAwareness(-1);
+        }
         ProbeOutcome outcome = sender == probe.target.id() ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
         local.observe(new Event.ProbeCompleted(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
+        return probe.check;
+    }
+
+    /** Adds the target's refutation, if it has made one, because the requester may have no direct link to it. */
+    private void forwardAck(Probe probe, Address requester) {
+        Member current = local.roster().find(probe.target.id());
+        DatagramWriter datagram = local.open(requester);
+        datagram.write(new Message.Ack(probe.requesterSequence));
+        if (current != null && current.status() == Status.ALIVE && current.incarnation() > 0) {
+            datagram.update(current, current.id());
+        }
+        local.sendUrgent(requester, datagram);
     }
 
     /** Handles a nack from a relay that could not reach the target. */
-    public void onNack(Message.Nack message) {
+    public void onNack(Message.Nack message, long sender) {
         Probe probe = find(message.sequence());
-        if (probe != null && probe.nacks < probe.relays) {
-            probe.nacks++;
+        if (probe != null) {
+            probe.onNack(sender);
         }
     }
 
@@ -289,12 +327,16 @@ public final class Prober {
         }
     }
 
-    /** Returns the number of probes in flight. */
-    int count() {
+    /** Returns the number of matching probes in flight. */
+    private int count(Predicate<Probe> filter) {
         int count = 0;
         for (Probe probe = open; probe != null; probe = probe.next) {
-            count++;
+            count += filter.test(probe) ? 1 : 0;
         }
         return count;
+    }
+
+    boolean isIdle() {
+        return open == null;
     }
 }

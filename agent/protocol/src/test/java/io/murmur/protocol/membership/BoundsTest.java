@@ -57,6 +57,19 @@ class BoundsTest {
     }
 
     @Test
+    void uncheckedClaimsUseBoundedMemoryAndFewProbes() {
+        for (int i = 0; i < 6_000; i++) {
+            Member moved = Swarm.member(2).at(Swarm.address(100 + i)).with(1, Status.ALIVE);
+            rig.receive(10 + i % 50, new Message.Update(moved, i));
+        }
+        long pings = rig.run(100 * MILLI).sent().stream()
+                .filter(Message.Ping.class::isInstance)
+                .count();
+        assertTrue(pings > 1 && pings <= 33, pings + " pings");
+        assertTrue(rig.footprint() <= BYTES_MAX, rig.footprint() + " bytes");
+    }
+
+    @Test
     void pingRequestsUseBoundedMemory() {
         for (int i = 0; i < 6_000; i++) {
             rig.receive(

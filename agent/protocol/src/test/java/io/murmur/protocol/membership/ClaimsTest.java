@@ -1,6 +1,7 @@
 package io.murmur.protocol.membership;
 
 import static io.murmur.protocol.testing.Swarm.MILLI;
+import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -42,7 +43,7 @@ class ClaimsTest {
         assertEquals(3, member(2).incarnation());
         rig.receive(1, claim(2, 2, Status.DEAD));
         assertEquals(Status.ALIVE, member(2).status());
-        rig.receive(1, claim(2, 3, Status.DEAD));
+        rig.receive(1, claim(2, 3, Status.DEAD)).run(4 * SECOND);
         assertEquals(Status.DEAD, member(2).status());
         rig.receive(1, claim(2, 3, Status.ALIVE));
         assertEquals(Status.DEAD, member(2).status());
@@ -73,11 +74,11 @@ class ClaimsTest {
     @Test
     void aForgedClaimAtTheHighestIncarnationIsRefuted() {
         long half = 1L << 62;
-        rig.receive(1, claim(0, half, Status.DEAD), claim(2, half, Status.ALIVE));
+        rig.receive(2, claim(0, half, Status.DEAD), claim(2, half, Status.ALIVE));
         assertEquals(half + 1, member(0).incarnation());
-        rig.receive(1, claim(0, Long.MAX_VALUE, Status.DEAD), claim(2, Long.MAX_VALUE, Status.DEAD));
+        rig.receive(2, claim(0, Long.MAX_VALUE, Status.DEAD), claim(2, Long.MAX_VALUE, Status.LEFT));
         assertEquals(Swarm.member(0).with(0, Status.ALIVE), member(0));
-        assertEquals(Status.DEAD, member(2).status());
+        assertEquals(Status.LEFT, member(2).status());
         rig.receive(1, claim(2, 0, Status.ALIVE));
         assertEquals(Status.ALIVE, member(2).status());
     }
@@ -122,7 +123,7 @@ class ClaimsTest {
         few.receive(1, claim(2, 0, Status.SUSPECT));
         few.run(2_500 * MILLI);
         assertEquals(Status.SUSPECT, few.status(2));
-        few.run(2_700 * MILLI);
+        few.run(4_000 * MILLI);
         assertEquals(Status.DEAD, few.status(2));
     }
 
@@ -135,7 +136,7 @@ class ClaimsTest {
         }
         confirmed.run(700 * MILLI);
         assertEquals(Status.SUSPECT, confirmed.status(2));
-        confirmed.run(100 * MILLI);
+        confirmed.run(1_500 * MILLI);
         assertEquals(Status.DEAD, confirmed.status(2));
     }
 
@@ -158,7 +159,7 @@ class ClaimsTest {
 
     @Test
     void aSenderThatIsMarkedDeadIsNotified() {
-        rig.receive(1, claim(2, 0, Status.DEAD));
+        rig.receive(1, claim(2, 0, Status.DEAD)).run(4 * SECOND);
         rig.sent();
         rig.receive(2, new Message.Digest(1));
         assertTrue(rig.sentTo(Swarm.address(2)).contains(claim(2, 0, Status.DEAD, 0)));

@@ -36,7 +36,7 @@ class DepartedMembersTest {
         swarm.crash(4);
         swarm.run(30 * SECOND);
         swarm.join(0);
-        swarm.run(50 * MILLI);
+        swarm.run(SECOND);
         assertEquals(Status.DEAD, status(swarm, 6, 3));
         assertEquals(Status.DEAD, status(swarm, 6, 4));
     }
@@ -103,9 +103,12 @@ class DepartedMembersTest {
         Rig rig = new Rig(5, forgetful());
         long now = rig.nowNanos() / MILLI;
         rig.receive(1, died(9, Swarm.member(1).id()), died(10, now - FORGET_SECONDS * 1_000), died(11, now - 1_000));
+        rig.run(2 * SECOND);
         assertNull(rig.agent().roster().find(Swarm.member(9).id()));
         assertNull(rig.agent().roster().find(Swarm.member(10).id()));
-        assertEquals(Status.DEAD, rig.status(11));
+        assertEquals(
+                Swarm.member(11).with(Status.DEAD),
+                rig.agent().roster().find(Swarm.member(11).id()));
     }
 
     /** One side of the partition saw the member die; the other saw it leave. */

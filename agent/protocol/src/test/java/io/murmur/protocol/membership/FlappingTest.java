@@ -17,7 +17,7 @@ class FlappingTest {
     private static final int BAD = 7;
     private static final int CUTS = 3;
     /** An agent sends each claim about 12 times, and a third of those datagrams get a response. Probes add to that. */
-    private static final int DATAGRAMS_PER_CLAIM = 27;
+    private static final int DATAGRAMS_PER_CLAIM = 30;
 
     @Test
     void aFlappingMemberCausesBoundedTrafficAndNoOtherDeaths() {

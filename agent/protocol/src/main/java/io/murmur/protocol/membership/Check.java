@@ -1,0 +1,61 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.roster.Member;
+
+/** A claim that takes effect only if this agent's own probe bears it out. */
+sealed class Check permits Suspicion {
+    /** What is checked, which decides how the member is probed. */
+    enum Kind {
+        /** A doubtful claim that a member is suspect or dead. If a direct probe fails, it becomes a suspicion. */
+        ACCUSATION,
+        /** A suspect, which is dead if its timeout elapses and its probes fail. */
+        SUSPICION,
+        /** A claim that a live member has left, or that one which is unknown or has left is dead. */
+        DEPARTURE,
+        /** A claim that a member is alive at another address or a distant incarnation. It must respond there. */
+        PRESENCE
+    }
+
+    final Kind kind;
+    final Member claim;
+    /** The member from which the claim arrived. */
+    final long sender;
+    /** The claim's source field. */
+    final long source;
+
+    final long startNanos;
+    /** The earliest time of the next probe. */
+    long probeNanos;
+
+    boolean probing;
+    int failures;
+    /** The failures that cannot be this agent's own fault, because a relay sent a nack or there was none. */
+    int witnessed;
+    /** Whether enough probes have failed. */
+    boolean unresponsive;
+    /** Whether the member made this claim itself, in a datagram that may have been forged. */
+    boolean asserted;
+
+    Check(Kind kind, Member claim, long sender, long source, long startNanos) {
+        this.kind = kind;
+        this.claim = claim;
+        this.sender = sender;
+        this.source = source;
+        this.startNanos = startNanos;
+        this.probeNanos = startNanos;
+    }
+
+    boolean usesRelays() {
+        return kind == Kind.DEPARTURE;
+    }
+
+    /** Returns the earliest time of the verdict. */
+    long deadlineNanos() {
+        return startNanos;
+    }
+
+    /** Returns the time of the next probe or of the verdict, or {@link Long#MAX_VALUE} during a probe. */
+    final long dueNanos() {
+        return probing ? Long.MAX_VALUE : unresponsive ? deadlineNanos() : probeNanos;
+    }
+}

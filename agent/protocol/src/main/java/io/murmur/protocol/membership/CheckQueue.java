@@ -1,0 +1,138 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open checks, oldest first. Starts their probes as they fall due, a few at a time, so that many deaths at once
+ * delay the verdicts instead of exhausting the send budget. There is at most one suspicion for each member of the roster,
+ * and the other checks are bounded.
+ */
+final class CheckQueue {
+    private static final int CLAIMS_MAX = 256;
+    private static final int CLAIMS_PER_SENDER_MAX = 64;
+    private static final int PROBES_MAX = 32;
+    /** What a failed probe costs, with the pings and nacks of its relays. */
+    private static final int DATAGRAMS_PER_PROBE = 16;
+
+    private final AgentContext local;
+    private final Prober prober;
+    private final List<Check> open = new ArrayList<>(1);
+    private long turn;
+    private long timerNanos = Long.MAX_VALUE;
+
+    CheckQueue(AgentContext local, Prober prober) {
+        this.local = local;
+        this.prober = prober;
+    }
+
+    /** Returns whether there is room for a check of a claim, and no check of the same status and address is open. */
+    boolean accepts(Check added) {
+        int claims = 0;
+        int ofSender = 0;
+        for (Check check : open) {
+            if (check.kind != Check.Kind.SUSPICION) {
+                if (isSame(check.claim, added.claim)) {
+                    return false;
+                }
+                claims++;
+                ofSender += check.sender == added.sender ? 1 : 0;
+            }
+        }
+        return claims < CLAIMS_MAX && ofSender < CLAIMS_PER_SENDER_MAX;
+    }
+
+    private static boolean isSame(Member one, Member other) {
+        return one.id() == other.id()
+                && one.status() == other.status()
+                && one.address().equals(other.address());
+    }
+
+    void add(Check check) {
+        open.add(check);
+        schedule(check);
+    }
+
+    /** Returns whether the check was open. */
+    boolean remove(Check check) {
+        return open.remove(check);
+    }
+
+    /** Removes all checks but the suspicions that are also in another group's roster. */
+    void retainSuspicionsIn(Roster roster) {
+        open.removeIf(check -> !(check instanceof Suspicion suspicion && suspicion.isCurrent(roster)));
+    }
+
+    /** Returns a copy of the checks about a member. */
+    List<Check> about(long id) {
+        List<Check> found = List.of();
+        for (int i = 0; i < open.size(); i++) {
+            if (open.get(i).claim.id() == id) {
+                found = found.isEmpty() ? new ArrayList<>(1) : found;
+                found.add(open.get(i));
+            }
+        }
+        return found;
+    }
+
+    @Nullable
+    Suspicion suspicion(long id) {
+        for (Check check : about(id)) {
+            if (check instanceof Suspicion suspicion) {
+                return suspicion;
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether the timer that fired is the latest one, and if so consumes it. */
+    boolean isDue(long firedTurn) {
+        if (firedTurn == turn) {
+            timerNanos = Long.MAX_VALUE;
+        }
+        return firedTurn == turn;
+    }
+
+    /** Starts the probes that are due. Removes and returns the checks whose probes have failed and whose time is up. */
+    List<Check> advance() {
+        List<Check> failed = new ArrayList<>(0);
+        int vacant = probesMax() - prober.checks();
+        long earliest = Long.MAX_VALUE;
+        for (Check check : open) {
+            if (check.dueNanos() > local.nowNanos()) {
+                earliest = Math.min(earliest, check.dueNanos());
+            } else if (check.unresponsive) {
+                failed.add(check);
+            } else if (vacant-- > 0) { // otherwise the end of a probe advances the queue
+                check.probing = true;
+                prober.check(check);
+            }
+        }
+        open.removeAll(failed);
+        scheduleAt(earliest);
+        return failed;
+    }
+
+    private int probesMax() {
+        return Math.clamp(local.limiter().budget().datagramsMax() / DATAGRAMS_PER_PROBE, 2, PROBES_MAX);
+    }
+
+    /** Brings the timer forward if a check is now due earlier. */
+    void schedule(Check check) {
+        scheduleAt(check.dueNanos());
+    }
+
+    /** Uses a single timer, because timers cannot be cancelled and peers' claims must not be able to create many. */
+    private void scheduleAt(long dueNanos) {
+        long nanos = Math.max(dueNanos, local.nowNanos());
+        if (nanos < timerNanos) {
+            timerNanos = nanos;
+            local.schedule(nanos - local.nowNanos(), Timer.token(Timer.SUSPICION, ++turn));
+        }
+    }
+}

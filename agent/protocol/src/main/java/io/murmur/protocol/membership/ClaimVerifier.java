@@ -1,0 +1,245 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.SendBudget;
+import io.murmur.protocol.membership.Check.Kind;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies by this agent's own probes every claim that would remove or move a member. A claim is not gossiped until it
+ * is verified, so a lie reaches only the agents that the liar sends it to. The exception is a suspicion, which the
+ * suspect refutes long before the other members probe it.
+ */
+final class ClaimVerifier {
+    private final AgentContext local;
+    private final MembershipSettings settings;
+    private final Membership membership;
+    private final CheckQueue checks;
+    private final Credibility credibility;
+    /** The group that the open checks of claims belong to. */
+    private long group;
+
+    ClaimVerifier(AgentContext local, MembershipSettings settings, Membership membership) {
+        this.local = local;
+        this.settings = settings;
+        this.membership = membership;
+        this.checks = new CheckQueue(local, membership.prober());
+        this.credibility = new Credibility(local, settings);
+        this.group = local.group();
+    }
+
+    Credibility credibility() {
+        return credibility;
+    }
+
+    // --- claims ----------------------------------------------------------------------------------------------------
+
+    /** Handles another agent's claim that a member is suspect, dead or left, which overrides the current one. */
+    void onAccusation(Member claim, Member current, long source, long sender) {
+        boolean live = current.status().live();
+        boolean dead = claim.status() == Status.DEAD;
+        boolean left = claim.status() == Status.LEFT;
+        if (dead && live && claim.incarnation() == current.incarnation() && confirmFully(claim.id())) {
+            return;
+        }
+        if ((left && live) || (dead && current.status() == Status.LEFT)) {
+            open(Kind.DEPARTURE, claim, source, sender);
+        } else if (live && (dead || credibility.doubts(sender))) {
+            open(Kind.ACCUSATION, claim, source, sender);
+        } else {
+            membership.apply(claim, source, true);
+        }
+    }
+
+    /** Queues a check, unless the queue is full or the sender is ignored. Gossip and synchronisation repeat a claim. */
+    void open(Kind kind, Member claim, long source, long sender) {
+        dropChecksOfFormerGroup();
+        Check check = new Check(kind, claim, sender, source, local.nowNanos());
+        if (!credibility.ignores(sender) && checks.accepts(check)) {
+            check.probeNanos += kind == Kind.PRESENCE ? random(presenceWindowNanos()) : 0;
+            checks.add(check);
+        }
+    }
+
+    /** Returns the time in which a member can respond to a ping from every other with half of its budget. */
+    private long presenceWindowNanos() {
+        SendBudget budget = local.limiter().budget();
+        return 2 * budget.intervalNanos() * local.roster().live() / budget.datagramsMax();
+    }
+
+    private long random(long boundNanos) {
+        return (long) (local.random().nextDouble() * boundNanos);
+    }
+
+    private void dropChecksOfFormerGroup() {
+        if (group != local.group()) {
+            group = local.group();
+            checks.retainSuspicionsIn(local.roster());
+        }
+    }
+
+    /** Compares what a member claims about itself with what others have claimed about it. */
+    void onOwnClaim(Member own) {
+        for (Check check : checks.about(own.id())) {
+            if (check.claim.equals(own)) {
+                check.asserted = true;
+            } else if (check.kind == Kind.PRESENCE) {
+                checks.remove(check);
+                if (!check.claim.address().equals(own.address())) {
+                    strike(check, Refusal.ADDRESS);
+                }
+            } else if (check.kind != Kind.SUSPICION && own.status() == Status.ALIVE && own.overrides(check.claim)) {
+                checks.remove(check);
+                credibility.onRefutation();
+                strike(check, Refusal.ACCUSATION);
+            }
+        }
+    }
+
+    /** A few false claims are normal after a restart or a partition, and are not reported. */
+    private void strike(Check check, Refusal reason) {
+        if (credibility.strike(check.sender)) {
+            local.refuse(check.sender, reason);
+        }
+    }
+
+    /** Closes the checks that a change of the roster has made obsolete. */
+    void onApplied(Member member) {
+        for (Check check : checks.about(member.id())) {
+            if (!check.claim.overrides(member)) {
+                checks.remove(check);
+                if (member.status() == Status.ALIVE && check.kind != Kind.PRESENCE) {
+                    credibility.onRefutation();
+                }
+            }
+        }
+    }
+
+    // --- suspicions ------------------------------------------------------------------------------------------------
+
+    /** Starts the timeout of a member that has just become a suspect. */
+    void suspect(Member suspect, long accuser) {
+        Suspicion suspicion =
+                new Suspicion(suspect, accuser, local.nowNanos(), local.roster().live(), settings);
+        suspicion.probeNanos = probeNanos(suspicion);
+        checks.add(suspicion);
+    }
+
+    /** Adds a confirmation for a suspect. Returns false if this accuser was already counted, or if there are enough. */
+    boolean confirm(long id, long accuser) {
+        Suspicion suspicion = checks.suspicion(id);
+        if (suspicion == null || !suspicion.confirm(accuser)) {
+            return false;
+        }
+        bringForward(suspicion);
+        return true;
+    }
+
+    /** Reduces a suspect's timeout to the minimum. Returns false if the member is not a suspect. */
+    private boolean confirmFully(long id) {
+        Suspicion suspicion = checks.suspicion(id);
+        if (suspicion != null && suspicion.confirmFully()) {
+            bringForward(suspicion);
+        }
+        return suspicion != null;
+    }
+
+    private void bringForward(Suspicion suspicion) {
+        suspicion.probeNanos = Math.min(suspicion.probeNanos, probeNanos(suspicion));
+        checks.schedule(suspicion);
+    }
+
+    /** Returns when to start probing a suspect: as late as possible without delaying the verdict, with jitter. */
+    private long probeNanos(Suspicion suspicion) {
+        long probeNanos = 2 * settings.probeTimeoutNanos();
+        int expected = witnessesNeeded(suspicion) + membership.prober().awareness();
+        return suspicion.deadlineNanos() - expected * probeNanos - random(settings.probeTimeoutNanos());
+    }
+
+    // --- probes ----------------------------------------------------------------------------------------------------
+
+    /** Handles the end of a check's probe that was acknowledged, by the member itself or through a relay. */
+    void onAck(Check check, boolean direct) {
+        check.probing = false;
+        dropChecksOfFormerGroup();
+        if (check instanceof Suspicion suspicion && suspicion.isCurrent(local.roster())) {
+            suspicion.onAck(direct);
+            suspicion.probeNanos = local.nowNanos() + (direct ? settings.probeIntervalNanos() / 2 : 0);
+        } else if (checks.remove(check) && direct && (check.kind == Kind.PRESENCE || isOwnLeave(check))) {
+            membership.apply(check.claim, check.source, true);
+        }
+        advance();
+    }
+
+    private static boolean isOwnLeave(Check check) {
+        return check.asserted && check.claim.status() == Status.LEFT;
+    }
+
+    /** Handles the end of a check's probe that failed. It counts only if the send budget allowed both pings. */
+    void onFailure(Check check, Probe probe) {
+        check.probing = false;
+        if (!probe.throttled) {
+            check.failures++;
+            boolean witnessed = probe.relays.length == 0 ? check.usesRelays() : probe.nacks() > 0;
+            check.witnessed += witnessed ? 1 : 0;
+            check.unresponsive = check.kind == Kind.ACCUSATION || check.kind == Kind.PRESENCE || isProven(check);
+        }
+        advance();
+    }
+
+    /** Without a nack, this agent or its relays may be overloaded, so it takes more failures. */
+    private boolean isProven(Check check) {
+        int needed = witnessesNeeded(check);
+        return check.witnessed >= needed
+                || check.failures > needed + membership.prober().awareness();
+    }
+
+    /** A liar can have many members probed, so that some probes fail by packet loss alone. A second one rules that out. */
+    private int witnessesNeeded(Check check) {
+        return check.kind == Kind.DEPARTURE || credibility.hasRefutations() ? 2 : 1;
+    }
+
+    void onTimer(long turn) {
+        if (checks.isDue(turn)) {
+            advance();
+        }
+    }
+
+    private void advance() {
+        dropChecksOfFormerGroup();
+        for (Check check : checks.advance()) {
+            Member current = local.roster().find(check.claim.id());
+            switch (check.kind) {
+                case SUSPICION -> {
+                    if (check.claim.equals(current)) {
+                        membership.apply(check.claim.with(Status.DEAD), local.id(), true);
+                    }
+                }
+                case ACCUSATION -> adopt(check, current);
+                case DEPARTURE -> {
+                    if (current == null || current.address().equals(check.claim.address())) {
+                        membership.apply(check.claim, check.source, true);
+                    }
+                }
+                case PRESENCE -> strike(check, Refusal.ADDRESS);
+            }
+        }
+    }
+
+    /** Suspects an accused member that failed a direct probe. */
+    private void adopt(Check check, @Nullable Member current) {
+        if (current == null || !current.status().live()) {
+            return;
+        }
+        Member suspect = current.with(check.claim.incarnation(), Status.SUSPECT);
+        membership.apply(suspect, local.id(), true);
+        if (check.claim.status() == Status.DEAD) {
+            confirmFully(suspect.id());
+        } else {
+            confirm(suspect.id(), check.source);
+        }
+    }
+}

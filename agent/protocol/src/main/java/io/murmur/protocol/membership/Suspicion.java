@@ -1,0 +1,75 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+
+/**
+ * A suspect's time to refute. The timeout starts at its maximum, and falls logarithmically to its minimum with the
+ * number of independent confirmations (Lifeguard §IV-B). Confirmations can be forged, so they only set the time of the
+ * verdict. This agent's own probe decides it.
+ */
+final class Suspicion extends Check {
+    /** How often relays may postpone the verdict. An honest relay's ack soon brings a refutation as well. */
+    private static final int RELAYED_ACKS_MAX = 2;
+
+    private final long minNanos;
+    private final long maxNanos;
+    private final long[] accusers;
+    private int accuserCount = 1;
+    private int relayedAcks;
+    private long deadlineNanos;
+
+    Suspicion(Member suspect, long accuser, long startNanos, int live, MembershipSettings settings) {
+        super(Kind.SUSPICION, suspect, accuser, accuser, startNanos);
+        this.minNanos = settings.suspicionNanosMin(live);
+        this.maxNanos = (long) (minNanos * settings.suspicionFactorMax());
+        this.accusers = new long[1 + Math.max(0, Math.min(settings.confirmations(), live - 3))];
+        this.accusers[0] = accuser;
+        this.deadlineNanos = startNanos + (accusers.length == 1 ? minNanos : maxNanos);
+    }
+
+    /** Adds a confirmation. Returns false if this accuser was already counted, or if there are enough. */
+    boolean confirm(long accuser) {
+        if (accuserCount == accusers.length) {
+            return false;
+        }
+        for (int i = 0; i < accuserCount; i++) {
+            if (accusers[i] == accuser) {
+                return false;
+            }
+        }
+        accusers[accuserCount++] = accuser;
+        double progress = Math.log(accuserCount) / Math.log(accusers.length);
+        deadlineNanos = startNanos + Math.max(minNanos, (long) (maxNanos - progress * (maxNanos - minNanos)));
+        return true;
+    }
+
+    /** Reduces the timeout to its minimum. Returns false if it was there already. */
+    boolean confirmFully() {
+        boolean shortened = accuserCount < accusers.length;
+        accuserCount = accusers.length;
+        deadlineNanos = startNanos + minNanos;
+        return shortened;
+    }
+
+    /** Discards the failed probes, because the suspect has responded without a refutation. */
+    void onAck(boolean direct) {
+        failures = 0;
+        witnessed = 0;
+        relayedAcks = direct ? 0 : relayedAcks + 1;
+    }
+
+    boolean isCurrent(Roster roster) {
+        return claim.equals(roster.find(claim.id()));
+    }
+
+    @Override
+    boolean usesRelays() {
+        return relayedAcks < RELAYED_ACKS_MAX;
+    }
+
+    @Override
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+}
