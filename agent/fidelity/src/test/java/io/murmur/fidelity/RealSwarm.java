@@ -10,6 +10,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Leadership;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.transport.EventLoops;
@@ -69,7 +70,8 @@ final class RealSwarm implements AutoCloseable {
                     new EphemeralStore(1 << 20),
                     loops.next(),
                     List.of(events.of(i)),
-                    new Troubles()));
+                    new Troubles(),
+                    Admission.OPEN));
         }
         expect(() -> nodes.stream().allMatch(node -> node.view().roster().live() == size));
     }

@@ -24,6 +24,12 @@ public final class DatagramPeek {
         return new DatagramPeek(bytes, offset + length).findsProbe(offset + DatagramLayout.HEADER_BYTES);
     }
 
+    /** Returns whether a datagram's header names a sender other than this one. A truncated header names none. */
+    public static boolean namesOtherSender(byte[] bytes, int offset, int length, long sender) {
+        return length >= DatagramLayout.SENDER_AT + Long.BYTES
+                && DatagramLayout.u64(bytes, offset + DatagramLayout.SENDER_AT) != sender;
+    }
+
     private boolean findsProbe(int first) {
         boolean found = false;
         for (int at = first; at < end; ) {

@@ -9,6 +9,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.EphemeralStore;
@@ -98,7 +99,7 @@ final class Swarm implements AutoCloseable {
                 .with(new Config.Security(
                         List.of(), "", signatures, seals, defaults.security().sendersMax(), 1, "", "", Config.Admission.KEY));
         nodes.add(Node.start(
-                config, keyring, new EphemeralStore(1 << 20), loops.next(), observers.apply(number), new Troubles()));
+                config, keyring, new EphemeralStore(1 << 20), loops.next(), observers.apply(number), new Troubles(), Admission.OPEN));
     }
 
     /** Like the other overload, but also accepts {@code BATCH} for one signature per batch of updates. */

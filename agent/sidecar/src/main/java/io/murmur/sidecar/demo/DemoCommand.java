@@ -11,6 +11,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.ProofCheck;
 import io.murmur.sidecar.store.EphemeralStore;
@@ -85,7 +86,8 @@ public final class DemoCommand implements Callable<Integer> {
             EphemeralStore store =
                     new EphemeralStore(Config.DEFAULT.limits().contents().bytes());
             lastStart = System.nanoTime();
-            nodes.add(Node.start(config(name), keyring, store, loops.next(), List.of(observer), new Troubles()));
+            nodes.add(Node.start(
+                    config(name), keyring, store, loops.next(), List.of(observer), new Troubles(), Admission.OPEN));
             observers.add(observer);
         }
         print("   Membership converges in " + awaitAll(lastStart, DemoObserver::allMembers) + ".");

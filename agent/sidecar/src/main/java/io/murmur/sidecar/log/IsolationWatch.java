@@ -47,7 +47,7 @@ public final class IsolationWatch implements Observer {
                         case OTHER_KEY -> "its first key is not among this agent's security.keys";
                         case OTHER_SWARM -> "it has a different swarm.id";
                         case OTHER_VERSION ->
-                            "it uses envelope version 1, which security.envelopeMin rejects; upgrade it";
+                            "it uses an envelope version that security.envelopeMin rejects; upgrade it";
                         default -> "it has a different key or swarm.id, or the datagrams are corrupted in transit";
                     };
         }

@@ -22,9 +22,11 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramPeek;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.sidecar.pair.Admission;
+import io.murmur.sidecar.pair.HostChannel;
+import io.murmur.sidecar.pair.SecureChannel;
 import io.murmur.sidecar.security.Envelope;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.ContentStore;
@@ -44,8 +46,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kernel's {@link Host} on Netty: one agent's socket, timers and clock, all on one event loop. It decrypts every
- * incoming datagram and encrypts every outgoing one. Methods run on the event loop unless noted.
+ * The kernel's {@link Host} on Netty: one agent's socket, timers and clock, all on one event loop. Every datagram
+ * passes through its {@link SecureChannel}. Methods run on the event loop unless noted.
  */
 final class NettyHost implements Host, DatagramPort.Receiver {
     private static final System.Logger LOG = System.getLogger(NettyHost.class.getName());
@@ -56,11 +58,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final OwnerKey owner;
     private final WallClock clock = new WallClock();
     private final SecureRandom random = new SecureRandom();
-    private final Envelope envelope;
-    private final Peers peers;
+    private final SecureChannel channel;
     private final SignatureCheck statements = new VoteSignatures();
     private final byte[] plain;
-    private final byte[] sealed;
     private final DatagramWriter writer = new DatagramWriter();
     private final LoopTimers timers;
     private final Timekeeper time;
@@ -77,7 +77,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private volatile @Nullable View view;
 
     /** Binds the socket. Datagrams are ignored until {@link #start}. */
-    NettyHost(Config config, Keyring keyring, Store store, EventLoop loop, Observer observer)
+    NettyHost(Config config, Keyring keyring, Admission admission, Store store, EventLoop loop, Observer observer)
             throws InterruptedException {
         Config.Transport transport = config.transport();
         int mtu = transport.mtu().intBytes();
@@ -87,11 +87,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.loop = loop;
         this.writes = new WriteQueue(config.api().writeWait().nanos());
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
-        this.sealed = new byte[mtu];
-        Config.Security security = config.security();
-        Envelope.Settings settings = new Envelope.Settings(security.envelopeMin(), mtu, security.sendersMax());
-        this.envelope = new Envelope(keyring, settings, random, System::currentTimeMillis);
-        this.peers = new Peers(config.caches().peers(), security.envelopeMin());
+        this.channel = new SecureChannel(
+                config, new SecureChannel.Keys(keyring, owner, admission), clock, this::transmit, observer);
         this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
         this.time = new Timekeeper(clock, timers::wake);
         this.port = DatagramPort.open(
@@ -106,6 +103,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     InetSocketAddress bound() {
         return port.bound();
+    }
+
+    /** Returns the port's interface for features. Thread-safe. */
+    HostChannel channel() {
+        return new HostChannel(
+                channel,
+                task -> loop.execute(() -> {
+                    guarded(task);
+                    port.flush();
+                }));
     }
 
     /** Creates and starts an agent, replacing any previous one. */
@@ -123,7 +130,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         agent = running;
         timers.clear();
         deferred.clear();
-        peers.seeds(seeds.addresses());
+        channel.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), dead);
         time.start(loop, this::settle);
@@ -133,12 +140,12 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     /** Applies the reloadable settings and keys. */
     void reload(Config config, Keyring keyring) {
         writes.waitNanosMax(config.api().writeWait().nanos());
-        envelope.keyring(keyring);
+        channel.keyring(keyring);
     }
 
     /** Updates the agent's seed addresses. */
     void seeds(SeedList seeds) {
-        peers.seeds(seeds.addresses());
+        channel.seeds(seeds.addresses());
         command((agent, now) -> {
             agent.seeds(now, seeds);
             return true;
@@ -226,21 +233,17 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (running == null) {
             return;
         }
-        OpenResult result = envelope.open(bytes, offset, length);
-        observer.received(result, length);
-        if (result == OpenResult.OPENED) {
-            Address sender = Addresses.of(from);
-            peers.onReceived(sender, envelope.version());
-            peers.at(sender).recordKey(envelope.keyId());
-            receive(running, sender, envelope.sentMillis(), envelope.plain(), envelope.length());
-        } else if (peers.isNonMember(Addresses.of(from))) {
-            observer.openFailed(result, from);
-        }
+        guarded(() -> {
+            if (channel.receive(from, bytes, offset, length)) {
+                Envelope opened = channel.opened();
+                receive(running, Addresses.of(from), opened.sentMillis(), opened.plain(), opened.length());
+            }
+        });
     }
 
     private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
         if (DatagramPeek.isProbe(plain, Envelope.STAMP_BYTES, length)) {
-            guarded(() -> running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length));
+            running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length);
         } else if (deferred.isFull()) {
             observer.receiveDropped(length);
         } else {
@@ -271,12 +274,12 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         }
     }
 
-    /** Logs an exception from the kernel, so that one bad input does not stop the agent's timers and socket. */
+    /** Logs an exception, so that one bad input does not stop the agent's timers and socket. */
     private static void guarded(Runnable input) {
         try {
             input.run();
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "the kernel failed; please report this", e);
+            LOG.log(System.Logger.Level.ERROR, "the agent failed to handle an input; please report this", e);
         }
     }
 
@@ -369,27 +372,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     @Override
     public void send(Address to, DatagramWriter datagram) {
-        Peers.Peer peer = peers.at(to);
-        Peers.Versions versions = peers.versions(to, peer, envelope.isVersionOneInUse());
-        // during key rotation, a peer that has only the old key must not be cut off
-        int keys = peer.usesKey(envelope.primaryKeyId()) ? 1 : envelope.keyCount();
-        for (int key = 0; key < keys; key++) {
-            if (versions != Peers.Versions.TWO) {
-                send(peer, 1, key, datagram);
-            }
-            if (versions != Peers.Versions.ONE) {
-                send(peer, 2, key, datagram);
-            }
-        }
+        channel.send(to, datagram.bytes(), datagram.offset(), datagram.length());
     }
 
-    private void send(Peers.Peer peer, int version, int key, DatagramWriter datagram) {
-        int length = envelope.seal(version, key, datagram.bytes(), datagram.offset(), datagram.length(), sealed);
-        if (port.send(peer.socket(), sealed, 0, length)) {
-            observer.sent(length);
-        } else {
-            observer.sendDropped(length);
-        }
+    private boolean transmit(InetSocketAddress to, byte[] bytes, int offset, int length) {
+        return port.send(to, bytes, offset, length);
+    }
+
+    @Override
+    public boolean provesSenders() {
+        return channel.provesSenders();
     }
 
     @Override

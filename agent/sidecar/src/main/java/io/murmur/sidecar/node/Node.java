@@ -22,6 +22,8 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.pair.Admission;
+import io.murmur.sidecar.pair.HostChannel;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.store.RestoredState;
@@ -29,8 +31,6 @@ import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.sidecar.transport.Links;
 import io.netty.channel.EventLoop;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,29 +62,24 @@ public final class Node implements AutoCloseable {
             Store store,
             NettyHost host,
             AgentStart start,
-            Seeds seeds,
             Member self,
-            BackgroundTasks tasks,
-            OpenRequests requests,
-            NetworkWatch network,
-            PatternWatch patterns,
-            Troubles troubles,
-            CompletableFuture<Void> left) {
+            NodeObservers observers,
+            Troubles troubles) {
         this.config = config;
         this.loop = loop;
         this.store = store;
         this.host = host;
         this.start = start;
-        this.seeds = seeds;
+        this.seeds = observers.seeds();
         this.self = self;
-        this.tasks = tasks;
-        this.values = new LargeValues(store.contents(), requests.contents(), this::view);
-        this.requests = requests;
-        this.network = network;
-        this.patterns = patterns;
+        this.tasks = observers.tasks();
+        this.values = new LargeValues(store.contents(), observers.requests().contents(), this::view);
+        this.requests = observers.requests();
+        this.network = observers.network();
+        this.patterns = observers.patterns();
         this.troubles = troubles;
         this.durability = new Durability(config.store(), store, troubles);
-        this.left = left;
+        this.left = observers.left();
     }
 
     /**
@@ -95,42 +90,31 @@ public final class Node implements AutoCloseable {
      * @param troubles receives the agent's health problems
      */
     public static Node start(
-            Config config, Keyring keyring, Store store, EventLoop loop, List<Observer> observers, Troubles troubles)
+            Config config,
+            Keyring keyring,
+            Store store,
+            EventLoop loop,
+            List<Observer> observers,
+            Troubles troubles,
+            Admission admission)
             throws InterruptedException {
-        CompletableFuture<Void> left = new CompletableFuture<>();
-        BackgroundTasks tasks = new BackgroundTasks(store);
-        List<Observer> all = new ArrayList<>(observers);
-        all.add(Observer.onLeft(() -> left.complete(null)));
-        all.add(tasks);
-        OpenRequests requests = OpenRequests.none();
-        all.addAll(requests.observers());
-        NetworkWatch network = new NetworkWatch(System::nanoTime);
-        all.add(network);
-        PatternWatch patterns = new PatternWatch(System::nanoTime, InstantSource.system());
-        all.add(patterns);
-        all.add(new ClockTrouble(troubles));
-        all.add(new TopologyTrouble(troubles, config.hierarchical()));
-        IdentityTrouble identity = new IdentityTrouble(troubles);
-        all.add(identity);
+        NodeObservers own = NodeObservers.of(config, store, troubles);
         RestoredState restored = store.restored();
-        Seeds seeds = new Seeds(config.agent().join(), restored.peers());
-        all.add(seeds);
-        NettyHost host = new NettyHost(config, keyring, store, loop, Observer.of(all));
+        NettyHost host = new NettyHost(config, keyring, admission, store, loop, own.after(observers, config, troubles));
         try {
-            SeedList first = seeds.resolve();
+            SeedList first = own.seeds().resolve();
             AdvertisedAddress address = AdvertisedAddress.of(
                             config.agent().advertise(), host.bound(), first.addresses(), Links.now())
                     .log();
             AgentStart start = new AgentStart(config, store, host, ExtensionFactory.of(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
             store.saveIncarnation(self.incarnation());
-            Node node = new Node(
-                    config, loop, store, host, start, seeds, self, tasks, requests, network, patterns, troubles, left);
-            identity.onGone(() -> tasks.onResolver(node::resume));
+            Node node = new Node(config, loop, store, host, start, self, own, troubles);
+            own.identity().onGone(() -> own.tasks().onResolver(node::resume));
             loop.submit(() -> start.start(self, restored, first)).sync();
-            patterns.start(() -> node.view().roster().live());
+            own.patterns().start(() -> node.view().roster().live());
             store.track(() -> node.view().savedState());
-            tasks.start(node, seeds, address, config);
+            own.tasks().start(node, own.seeds(), address, config);
             return node;
         } catch (RuntimeException | InterruptedException e) {
             host.closePort();
@@ -189,6 +173,10 @@ public final class Node implements AutoCloseable {
 
     public Config config() {
         return config;
+    }
+
+    public HostChannel channel() {
+        return host.channel();
     }
 
     public NetworkWatch network() {

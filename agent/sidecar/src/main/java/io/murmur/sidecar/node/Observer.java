@@ -2,29 +2,15 @@ package io.murmur.sidecar.node;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.sidecar.pair.ChannelObserver;
 import io.murmur.sidecar.security.OpenResult;
 import java.net.InetSocketAddress;
 import java.util.List;
 
 /** Receives an agent's events on its event loop. An observer must return quickly and must not call the agent. */
-public interface Observer {
-    /** Called for every event of the kernel. */
-    default void event(Event event) {}
-
+public interface Observer extends ChannelObserver {
     /** Called once the effects of all events so far are visible to every thread in the node's {@link View}. */
     default void viewPublished() {}
-
-    /** Called for every datagram that arrives; {@code bytes} is the size of its UDP payload. */
-    default void received(OpenResult result, int bytes) {}
-
-    /** Called when a datagram cannot be decrypted. The source address may be spoofed. */
-    default void openFailed(OpenResult result, InetSocketAddress from) {}
-
-    /** Called for every datagram sent; {@code bytes} is the size of its UDP payload. */
-    default void sent(int bytes) {}
-
-    /** Called when an outgoing datagram is dropped because the send queue is full. */
-    default void sendDropped(int bytes) {}
 
     /**
      * Called when an incoming datagram is dropped because the receive queue is full; {@code bytes} is its length

@@ -30,6 +30,9 @@ public interface Admission {
     @Nullable
     Refusal check(Bytes publicKey, Bytes credential);
 
+    /** Called after {@link #check} has refused a peer, which receives at this address but may not own the key. */
+    default void refused(Address address, Credentials peer, Refusal reason) {}
+
     /** Called when an agent refuses this one. The reason is only a hint: any holder of the swarm's key can send it. */
     default void refusedBy(Address peer, Refusal reason) {}
 }

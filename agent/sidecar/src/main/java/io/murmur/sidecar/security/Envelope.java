@@ -4,21 +4,23 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts (seals) and decrypts (opens) datagrams: in version 2 for peers that support it, and in version 1 for the
- * others.
+ * Encrypts (seals) and decrypts (opens) datagrams: in versions 1 and 2 under the swarm's key, and in version 3 under a
+ * pair key. Host messages have the layout of version 2.
  *
  * <pre>
  *  0  version    1 byte
  *  1  swarm tag  2 bytes   rejects another swarm's datagram without decrypting it
  *  3  key id     2 bytes
- *  5  the rest of the header, and the ciphertext: see {@link VersionOne} and {@link VersionTwo}
+ *  5  the rest of the header, and the ciphertext: see {@link VersionOne}, {@link VersionTwo} and
+ *     {@link VersionThree}
  * </pre>
  *
- * <p>In version 2 the plaintext starts with a stamp. It holds the sender's wall-clock time, and how long ago the
+ * <p>From version 2 the plaintext starts with a stamp. It holds the sender's wall-clock time, and how long ago the
  * sender, or any agent it heard from, last saw version 1. All agents thus soon learn whether their swarm still needs
  * version 1. Confined to one event loop.
  */
@@ -31,6 +33,11 @@ public final class Envelope {
 
     /** The {@link #sentMillis} of a datagram without a timestamp. */
     public static final long NO_TIMESTAMP = -1;
+
+    /** The version that proves its sender. */
+    public static final int PAIRED = 3;
+    /** The version byte of a message between hosts, which the kernel never sees. */
+    public static final int HOST_MESSAGE = 0x43;
 
     private static final int SWARM_AT = 1;
     private static final int KEY_AT = 3;
@@ -46,11 +53,14 @@ public final class Envelope {
     private final int swarmTag;
     private final VersionOne one;
     private final VersionTwo two;
+    private final VersionThree three;
+    private final VersionTwo hostMessages;
     private final int sealedBytesMax;
     private final byte[] plain;
     private final LongSupplier wallMillis;
     private int version;
-    private int keyId;
+    private int keyIndex;
+    private long session;
     private int length;
     private long sentMillis;
     private long versionOneSeenMillis = Long.MIN_VALUE;
@@ -74,7 +84,9 @@ public final class Envelope {
         this.keys = keyring.keys();
         this.swarmTag = keyring.swarmTag();
         this.one = new VersionOne(keyring.swarm().getBytes(StandardCharsets.UTF_8), settings.sendersMax, random);
-        this.two = new VersionTwo(keyring, settings.sendersMax, random);
+        this.two = new VersionTwo("murmur envelope 2 ", keyring, settings.sendersMax, random);
+        this.three = new VersionThree(keyring);
+        this.hostMessages = new VersionTwo("murmur host message 3 ", keyring, settings.sendersMax, random);
         this.sealedBytesMax = settings.sealedBytesMax;
         this.plain = new byte[settings.sealedBytesMax];
         this.wallMillis = wallMillis;
@@ -84,6 +96,8 @@ public final class Envelope {
     public void keyring(Keyring keyring) {
         keys = keyring.keys();
         two.keyring(keyring);
+        three.keyring(keyring);
+        hostMessages.keyring(keyring);
     }
 
     /**
@@ -94,29 +108,63 @@ public final class Envelope {
         return seal(version, 0, bytes, offset, length, into);
     }
 
-    /** Encrypts a datagram likewise, under the key at an index of the keyring. */
+    /** Encrypts a datagram or a host message likewise, under the key at an index of the keyring. */
     public int seal(int version, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
-        Keyring.Key key = keys.get(keyIndex);
-        into[0] = (byte) version;
-        Gcm.SHORTS.set(into, SWARM_AT, (short) swarmTag);
-        Gcm.SHORTS.set(into, KEY_AT, (short) key.id());
+        Keyring.Key key = writeHeader(version, keyIndex, into);
         try {
             if (version == 1) {
                 return one.seal(key, bytes, offset, length, into);
             }
-            int stampAt = offset - STAMP_BYTES;
-            Gcm.LONGS.set(bytes, stampAt, stamp(wallMillis.getAsLong()));
-            return two.seal(key, bytes, stampAt, length + STAMP_BYTES, into);
+            VersionTwo cipher = version == HOST_MESSAGE ? hostMessages : two;
+            return cipher.seal(key, bytes, writeStamp(bytes, offset), length + STAMP_BYTES, into);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("encryption cannot fail with a fresh nonce and a large enough buffer", e);
+            throw encryptionFailed(e);
         }
     }
 
-    /** Decrypts a datagram. If it is authentic and not a replay, {@link #plain()} contains it afterwards. */
+    /** Encrypts a datagram likewise, in version 3. */
+    public int seal(PairKey pair, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
+        Keyring.Key key = writeHeader(PAIRED, keyIndex, into);
+        try {
+            return three.seal(pair, key, bytes, writeStamp(bytes, offset), length + STAMP_BYTES, into);
+        } catch (GeneralSecurityException e) {
+            throw encryptionFailed(e);
+        }
+    }
+
+    private Keyring.Key writeHeader(int wireVersion, int index, byte[] into) {
+        Keyring.Key key = keys.get(index);
+        into[0] = (byte) wireVersion;
+        Gcm.SHORTS.set(into, SWARM_AT, (short) swarmTag);
+        Gcm.SHORTS.set(into, KEY_AT, (short) key.id());
+        return key;
+    }
+
+    /** Writes the stamp before a datagram, and returns its offset. */
+    private int writeStamp(byte[] bytes, int offset) {
+        Gcm.LONGS.set(bytes, offset - STAMP_BYTES, stamp(wallMillis.getAsLong()));
+        return offset - STAMP_BYTES;
+    }
+
+    private static IllegalStateException encryptionFailed(GeneralSecurityException cause) {
+        return new IllegalStateException("encryption cannot fail with a fresh nonce and a large enough buffer", cause);
+    }
+
+    /** Decrypts a datagram without any pair key. */
     public OpenResult open(byte[] bytes, int offset, int sealedLength) {
+        return open(bytes, offset, sealedLength, _ -> null);
+    }
+
+    /**
+     * Decrypts a datagram. If it is authentic and not a replay, {@link #plain()} contains it afterwards.
+     *
+     * @param pairs finds the pair key of an incoming session
+     */
+    public OpenResult open(byte[] bytes, int offset, int sealedLength, LongFunction<@Nullable PairKey> pairs) {
         int wireVersion = sealedLength < VersionOne.OVERHEAD_BYTES ? 0 : bytes[offset];
         int overhead = wireVersion == 1 ? VersionOne.OVERHEAD_BYTES : VersionTwo.OVERHEAD_BYTES;
-        if (wireVersion < 1 || wireVersion > 2 || sealedLength < overhead || sealedLength > sealedBytesMax) {
+        boolean known = (wireVersion >= 1 && wireVersion <= PAIRED) || wireVersion == HOST_MESSAGE;
+        if (!known || sealedLength < overhead || sealedLength > sealedBytesMax) {
             return OpenResult.MALFORMED;
         }
         if (((short) Gcm.SHORTS.get(bytes, offset + SWARM_AT) & 0xFFFF) != swarmTag) {
@@ -125,13 +173,13 @@ public final class Envelope {
         if (wireVersion < versionMin) {
             return OpenResult.OTHER_VERSION;
         }
-        Keyring.Key key = find((short) Gcm.SHORTS.get(bytes, offset + KEY_AT) & 0xFFFF);
-        if (key == null) {
+        int index = indexOf((short) Gcm.SHORTS.get(bytes, offset + KEY_AT) & 0xFFFF);
+        if (index < 0) {
             return OpenResult.OTHER_KEY;
         }
-        OpenResult result = decrypt(wireVersion, key, bytes, offset, sealedLength);
+        keyIndex = index;
+        OpenResult result = decrypt(wireVersion, bytes, offset, sealedLength, pairs);
         if (result == OpenResult.OPENED) {
-            keyId = key.id();
             version = wireVersion;
             length = sealedLength - overhead;
             readStamp(wallMillis.getAsLong());
@@ -139,11 +187,22 @@ public final class Envelope {
         return result;
     }
 
-    private OpenResult decrypt(int wireVersion, Keyring.Key key, byte[] bytes, int offset, int sealedLength) {
+    private OpenResult decrypt(
+            int wireVersion, byte[] bytes, int offset, int sealedLength, LongFunction<@Nullable PairKey> pairs) {
+        Keyring.Key key = keys.get(keyIndex);
         try {
-            return wireVersion == 1
-                    ? one.open(key, bytes, offset, sealedLength, plain, STAMP_BYTES)
-                    : two.open(key, bytes, offset, sealedLength, plain);
+            return switch (wireVersion) {
+                case 1 -> one.open(key, bytes, offset, sealedLength, plain, STAMP_BYTES);
+                case 2 -> two.open(key, bytes, offset, sealedLength, plain);
+                case HOST_MESSAGE -> hostMessages.open(key, bytes, offset, sealedLength, plain);
+                default -> {
+                    session = VersionThree.session(bytes, offset);
+                    PairKey pair = pairs.apply(session);
+                    yield pair == null
+                            ? OpenResult.UNPAIRED
+                            : three.open(pair, key, bytes, offset, sealedLength, plain);
+                }
+            };
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("decryption of a length-checked datagram can fail only on its tag", e);
         }
@@ -161,7 +220,17 @@ public final class Envelope {
 
     /** Returns the key id of the last opened datagram. */
     public int keyId() {
-        return keyId;
+        return keys.get(keyIndex).id();
+    }
+
+    /** Returns the keyring's index of the key that the last opened or unpaired datagram names. */
+    public int keyIndex() {
+        return keyIndex;
+    }
+
+    /** Returns the session that the last opened or unpaired datagram of version 3 names. */
+    public long session() {
+        return session;
     }
 
     public int keyCount() {
@@ -217,12 +286,12 @@ public final class Envelope {
         return seconds < VERSION_ONE_TTL_SECONDS ? seconds : NEVER_SECONDS;
     }
 
-    private Keyring.@Nullable Key find(int id) {
+    private int indexOf(int id) {
         for (int i = 0; i < keys.size(); i++) {
             if (keys.get(i).id() == id) {
-                return keys.get(i);
+                return i;
             }
         }
-        return null;
+        return -1;
     }
 }

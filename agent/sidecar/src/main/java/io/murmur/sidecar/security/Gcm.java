@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
 
-/** AES-256-GCM (NIST SP 800-38D), shared by both envelope versions. */
+/** AES-256-GCM (NIST SP 800-38D), shared by all envelope versions. */
 final class Gcm {
     static final int TAG_BYTES = 16;
     static final int NONCE_BYTES = 12;

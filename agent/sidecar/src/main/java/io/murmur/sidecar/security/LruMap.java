@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A bounded map that evicts its least recently used entry. */
-final class LruMap<K, V> extends LinkedHashMap<K, V> {
+public final class LruMap<K, V> extends LinkedHashMap<K, V> {
     private final int sizeMax;
 
-    LruMap(int sizeMax) {
+    public LruMap(int sizeMax) {
         super(16, 0.75f, true);
         this.sizeMax = sizeMax;
     }

@@ -12,6 +12,8 @@ public enum OpenResult {
     OTHER_SWARM,
     /** Encrypted with a key that is not in the keyring. */
     OTHER_KEY,
+    /** Encrypted with a pair key that this agent does not have, for example since it restarted. */
+    UNPAIRED,
     /** Failed authentication: modified in transit, or created without the key. */
     FORGED,
     /** A duplicate, or older than the replay window. */

@@ -17,11 +17,6 @@ final class SessionKeys {
 
     private final Mac expansion;
 
-    /** Derives keys for datagrams. */
-    SessionKeys(SecretKeySpec swarmKey, String swarm) {
-        this("murmur envelope 2 ", swarmKey, swarm);
-    }
-
     /** @param use a domain separator: keys for one use reveal nothing about those for another */
     SessionKeys(String use, SecretKeySpec swarmKey, String swarm) {
         byte[] purpose = (use + swarm).getBytes(StandardCharsets.UTF_8);
@@ -40,7 +35,12 @@ final class SessionKeys {
 
     /** Returns the key of the session whose salt is at offset {@code saltAt}. */
     SecretKeySpec derive(byte[] bytes, int saltAt) {
-        expansion.update(bytes, saltAt, SALT_BYTES);
+        return derive(bytes, saltAt, SALT_BYTES);
+    }
+
+    /** Returns the key for HKDF's info. */
+    SecretKeySpec derive(byte[] info, int offset, int length) {
+        expansion.update(info, offset, length);
         // HKDF's block counter; one block is as long as a key
         expansion.update((byte) 1);
         return new SecretKeySpec(expansion.doFinal(), "AES");

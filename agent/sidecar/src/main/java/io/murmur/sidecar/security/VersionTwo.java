@@ -28,11 +28,12 @@ final class VersionTwo {
     static final int HEADER_BYTES = 25;
     static final int STAMP_BYTES = 8;
     static final int OVERHEAD_BYTES = HEADER_BYTES + STAMP_BYTES + Gcm.TAG_BYTES;
-    private static final int SALT_AT = 5;
-    private static final int COUNTER_AT = 21;
+    static final int SALT_AT = 5;
+    static final int COUNTER_AT = 21;
     /** The number of cached ciphers, a power of two. Reinitialising a cipher is cheaper when its key is unchanged. */
     private static final int CIPHERS = 512;
 
+    private final String use;
     private final SecureRandom random;
     private final IdentityHashMap<Keyring.Key, SessionKeys> derivations = new IdentityHashMap<>();
     private final Map<Sender, Session> sessions;
@@ -52,7 +53,9 @@ final class VersionTwo {
         private long counter = Gcm.COUNTER_MAX + 1;
     }
 
-    VersionTwo(Keyring keyring, int sendersMax, SecureRandom random) {
+    /** Creates a cipher whose keys are specific to {@code use}, so that a changed version byte is detected. */
+    VersionTwo(String use, Keyring keyring, int sendersMax, SecureRandom random) {
+        this.use = use;
         this.sessions = new LruMap<>(sendersMax);
         this.random = random;
         keyring(keyring);
@@ -61,7 +64,7 @@ final class VersionTwo {
     /** Switches to another keyring, and starts a new session under each of its keys. */
     final void keyring(Keyring keyring) {
         derivations.clear();
-        keyring.keys().forEach(key -> derivations.put(key, new SessionKeys(key.secret(), keyring.swarm())));
+        keyring.keys().forEach(key -> derivations.put(key, new SessionKeys(use, key.secret(), keyring.swarm())));
         own.clear();
         keyring.keys().forEach(key -> own.put(key, new OwnSession()));
     }

@@ -234,6 +234,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case OPENED -> telemetry.tally().received(bytes);
             case MALFORMED -> telemetry.tally().dropped(bytes, Loss.SHORT);
             case OTHER_VERSION -> telemetry.tally().dropped(bytes, Loss.OTHER_VERSION);
+            case UNPAIRED -> telemetry.tally().dropped(bytes, Loss.UNPAIRED);
             case OTHER_KEY -> telemetry.tally().dropped(bytes, Loss.UNKNOWN_KEY);
             case OTHER_SWARM, FORGED -> telemetry.tally().dropped(bytes, Loss.NOT_AUTHENTIC);
             case REPLAYED -> telemetry.tally().dropped(bytes, Loss.REPLAYED);

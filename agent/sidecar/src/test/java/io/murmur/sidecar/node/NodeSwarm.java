@@ -12,6 +12,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.store.EphemeralStore;
@@ -73,7 +74,8 @@ public final class NodeSwarm implements AutoCloseable {
         Config config = base.with(agent)
                 .with(transport)
                 .with(TestSwarm.parse("api: {writeWait: 30s}").api());
-        Node node = Node.start(config, keyring, store, loops.next(), List.of(new Signaller()), new Troubles());
+        Node node = Node.start(
+                config, keyring, store, loops.next(), List.of(new Signaller()), new Troubles(), Admission.OPEN);
         nodes.add(node);
         return node;
     }

@@ -143,7 +143,10 @@ class EnvelopeProperties {
                         .addSalt("murmur envelope 2 swarm".getBytes(StandardCharsets.UTF_8))
                         .thenExpand(salt, Keyring.KEY_BYTES));
         assertArrayEquals(
-                expected, new SessionKeys(key, "swarm").derive(salt, 0).getEncoded());
+                expected,
+                new SessionKeys("murmur envelope 2 ", key, "swarm")
+                        .derive(salt, 0)
+                        .getEncoded());
     }
 
     @Example

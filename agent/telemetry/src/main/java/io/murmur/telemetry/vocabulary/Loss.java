@@ -8,6 +8,8 @@ public enum Loss {
     OTHER_VERSION,
     /** The encryption key is not in the keyring. */
     UNKNOWN_KEY,
+    /** The agent does not have the pair key, for example since it restarted. */
+    UNPAIRED,
     /** Authentication failed: the datagram is forged, corrupt or from another swarm. */
     NOT_AUTHENTIC,
     /** The datagram is a duplicate, or older than the replay window. */

@@ -1,4 +1,4 @@
-package io.murmur.sidecar.node;
+package io.murmur.sidecar.pair;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Caches per-peer state: the socket address, which is costly to build, and the envelope versions and key that the peer
@@ -31,6 +32,11 @@ final class Peers {
     /** The maximum number of consecutive undecryptable copies from a known peer: one per key and version. */
     static final int COPIES_MAX = 6;
 
+    /** How long a peer may ignore greetings before it counts as an agent of an earlier release. */
+    static final long GREETING_TIMEOUT_NANOS = 5_000_000_000L;
+
+    private static final long NEVER = Long.MIN_VALUE;
+
     private final LoadingCache<Address, Peer> peers;
     private final boolean versionTwoOnly;
     private Map<Address, Peer> seeds = Map.of();
@@ -52,6 +58,7 @@ final class Peers {
         private int versionOneStreak;
         private int unanswered;
         private int sent;
+        private long outdatedSinceNanos = NEVER;
 
         Peer(Address address) {
             socket = Addresses.socket(address);
@@ -75,6 +82,14 @@ final class Peers {
             return ++rejected <= COPIES_MAX;
         }
 
+        /** Records a datagram without a pair key. Returns whether the peer has ignored greetings for too long. */
+        boolean ignoresGreetings(long nowNanos) {
+            if (outdatedSinceNanos == NEVER) {
+                outdatedSinceNanos = nowNanos;
+            }
+            return nowNanos - outdatedSinceNanos > GREETING_TIMEOUT_NANOS;
+        }
+
         /**
          * Returns whether the peer is known to encrypt with this key. If not, it may have only an older key during a
          * rotation.
@@ -84,7 +99,7 @@ final class Peers {
         }
     }
 
-    /** Creates an empty cache. Version 1 is never used if {@code versionMin} is 2. */
+    /** Creates an empty cache. Version 1 is never used if {@code versionMin} is 2 or more. */
     Peers(int peersMax, int versionMin) {
         versionTwoOnly = versionMin > 1;
         peers = Caffeine.newBuilder()
@@ -109,6 +124,18 @@ final class Peers {
     boolean isNonMember(Address from) {
         Peer known = peers.getIfPresent(from);
         return known == null || known.keyId < 0 || !known.mayBeCopy();
+    }
+
+    /** Records a host message, which shows that the peer understands greetings. */
+    void onHostMessage(Address from) {
+        Peer known = peers.getIfPresent(from);
+        if (known != null) {
+            known.outdatedSinceNanos = NEVER;
+        }
+    }
+
+    Set<Address> seeds() {
+        return seeds.keySet();
     }
 
     /** Sets the seed addresses, whose state survives cache eviction. */

@@ -1,9 +1,9 @@
-package io.murmur.sidecar.node;
+package io.murmur.sidecar.pair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.roster.Address;
-import io.murmur.sidecar.node.Peers.Versions;
+import io.murmur.sidecar.pair.Peers.Versions;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
