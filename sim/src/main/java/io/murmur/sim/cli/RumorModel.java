@@ -48,6 +48,9 @@ final class RumorModel {
         if (!scenario.faults().isEmpty()) {
             return "faults";
         }
+        if (scenario.tuning().pairKeys()) {
+            return "pair keys";
+        }
         if (scenario.workload().perRound() != 1
                 || scenario.workload().to() != Workload.ONE_UPDATE.to()
                 || scenario.workload().deletes() > 0) {

@@ -23,7 +23,7 @@ final class Continuous implements Timing {
     private @Nullable WorkerPool workers;
     private long step;
 
-    Continuous(long startNanos, long intervalNanos, NetworkConditions conditions) {
+    Continuous(long startNanos, long intervalNanos, NetworkConditions conditions, boolean greets) {
         this.startNanos = startNanos;
         this.intervalNanos = intervalNanos;
         this.conditions = conditions;
@@ -31,7 +31,7 @@ final class Continuous implements Timing {
         long wanted = Math.clamp(conditions.leastNanos(), maxNanos / STEPS_MAX + 1, intervalNanos);
         // the step divides the interval, so that intervals end on step boundaries
         stepNanos = intervalNanos / ((intervalNanos + wanted - 1) / wanted);
-        slots = (int) (maxNanos / stepNanos) + 3;
+        slots = (int) ((greets ? 3 : 1) * maxNanos / stepNanos) + 3; // a handshake adds a round trip
     }
 
     @Override
@@ -43,6 +43,11 @@ final class Continuous implements Timing {
     public void attach(Shard[] all, WorkerPool threads) {
         shards = all;
         workers = threads;
+    }
+
+    @Override
+    public NetworkConditions conditions() {
+        return conditions;
     }
 
     @Override
@@ -145,15 +150,23 @@ final class Continuous implements Timing {
     }
 
     @Override
-    public void send(Shard from, int receiver, DatagramWriter datagram) {
+    public void send(Shard from, int receiver, DatagramWriter datagram, long waitNanos) {
         long randomBits = conditions.randomBits(from.current(), from.sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
             from.lose(receiver);
             return;
         }
-        post(from, receiver, datagram, conditions.latencyNanos(randomBits, from.current(), receiver, false));
+        post(
+                from,
+                receiver,
+                datagram,
+                waitNanos + conditions.latencyNanos(randomBits, from.current(), receiver, false));
         if (conditions.duplicates(randomBits)) {
-            post(from, receiver, datagram, conditions.latencyNanos(randomBits, from.current(), receiver, true));
+            post(
+                    from,
+                    receiver,
+                    datagram,
+                    waitNanos + conditions.latencyNanos(randomBits, from.current(), receiver, true));
         }
     }
 

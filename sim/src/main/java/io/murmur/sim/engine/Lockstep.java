@@ -53,6 +53,11 @@ final class Lockstep implements Timing {
     }
 
     @Override
+    public NetworkConditions conditions() {
+        return conditions;
+    }
+
+    @Override
     public void conditions(NetworkConditions next) {
         conditions = next;
         clear = next.isReliable();
@@ -184,8 +189,9 @@ final class Lockstep implements Timing {
         of.addTimer(base + Math.max(1, (delayNanos + intervalNanos / 2) / intervalNanos), token, 0);
     }
 
+    /** Ignores the wait: like any exchange, a handshake completes within its round. */
     @Override
-    public void send(Shard from, int receiver, DatagramWriter datagram) {
+    public void send(Shard from, int receiver, DatagramWriter datagram, long waitNanos) {
         if (clear) {
             post(from, receiver, datagram, false);
             return;

@@ -4,6 +4,7 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.PairKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,14 @@ public record Plan(
     public Plan withPairs(int max) {
         return new Plan(
                 agents, capacity, settings, hierarchy, timing, seed, threads, shardSize, conditions, start, facts, max);
+    }
+
+    /** Returns the pair keys of some consecutive agents, or null if agents use none. */
+    @Nullable
+    PairKeys pairKeys(int first, int count) {
+        int groups =
+                hierarchy == null || agents == 0 ? 0 : GroupLayout.of(agents).groups();
+        return pairsMax == 0 ? null : new PairKeys(seed, first, count, agents, groups, pairsMax);
     }
 
     Layout layout() {

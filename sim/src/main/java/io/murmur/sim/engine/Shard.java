@@ -12,6 +12,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.sim.network.PairKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +60,9 @@ final class Shard implements Host {
     /** Null until an agent in this shard becomes Byzantine. */
     private @Nullable Interceptor @Nullable [] interceptors;
 
+    /** Null unless agents use pair keys. */
+    private @Nullable PairKeys pairs;
+
     private Worker worker;
     private int current;
     private long nowNanos;
@@ -81,6 +85,7 @@ final class Shard implements Host {
         payloads = new int[count];
         bytesSent = new int[count];
         queues = new DatagramQueue[slots][layout.shards()];
+        pairs = plan.pairKeys(first, count);
     }
 
     /** Timestamps datagrams with their sender's wall clock from now on. */
@@ -101,6 +106,7 @@ final class Shard implements Host {
                 timers,
                 pausedAgents,
                 interceptors,
+                pairs,
                 ShardSnapshot.inFlight(queues));
     }
 
@@ -115,6 +121,7 @@ final class Shard implements Host {
         timers = image.timers();
         pausedAgents = image.paused();
         interceptors = image.interceptors();
+        pairs = image.pairs();
         for (ShardSnapshot.QueueContents inFlight : image.inFlight()) {
             queues[inFlight.slot()][inFlight.target()] = new DatagramQueue(worker.pool, worker.cache, inFlight);
         }
@@ -184,6 +191,9 @@ final class Shard implements Host {
     void install(int local, Agent agent) {
         if (pausedAgents != null) {
             pausedAgents.release(local, waiting -> {}); // discard the predecessor's buffered inputs
+        }
+        if (pairs != null && agents[local] != null) {
+            pairs.forget(first + local);
         }
         agents[local] = agent;
         generations[local]++;
@@ -313,7 +323,10 @@ final class Shard implements Host {
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
-        if (provesSenders() && DatagramLayout.sender(bytes, offset) != Population.id(plan.seed(), sender)) {
+        if (pairs != null) {
+            pairs.onReceived(first + local, sender);
+        }
+        if (pairs != null && DatagramLayout.sender(bytes, offset) != Population.id(plan.seed(), sender)) {
             observe(new Refused(Population.id(plan.seed(), sender), Refusal.IMPERSONATION));
             return;
         }
@@ -402,7 +415,13 @@ final class Shard implements Host {
         }
         int receiver = Population.indexOf(to);
         if (receiver >= 0 && receiver < layout.agents()) {
-            timing.send(this, receiver, datagram);
+            PairKeys.Handshake handshake =
+                    pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
+            if (handshake == null || counters.handshake(handshake)) {
+                timing.send(this, receiver, datagram, handshake == null ? 0 : handshake.roundTripNanos());
+            } else {
+                lose(receiver);
+            }
         }
         sent[current]++;
         payloads[current] += datagram.carriesEntries() ? 1 : 0;
@@ -436,7 +455,7 @@ final class Shard implements Host {
 
     @Override
     public boolean provesSenders() {
-        return plan.pairsMax() > 0;
+        return pairs != null;
     }
 
     @Override

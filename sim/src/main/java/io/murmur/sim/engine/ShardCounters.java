@@ -2,6 +2,8 @@ package io.murmur.sim.engine;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.sim.network.PairKeys;
+
 /** A shard's counters, and a fingerprint of its inputs that does not depend on processing order. */
 final class ShardCounters {
     private static final int ROOT_AT = 34;
@@ -20,6 +22,8 @@ final class ShardCounters {
 
     long lost;
     long lies;
+    long greetings;
+    long greetingBytes;
     long posted;
 
     private long fingerprint;
@@ -31,6 +35,15 @@ final class ShardCounters {
             content ^= word(bytes, offset + ROOT_AT) ^ Long.rotateLeft(word(bytes, offset + length - Long.BYTES), 17);
         }
         fingerprint += mix((long) receiver << 32 | sender, content);
+    }
+
+    /** Counts the greetings of a handshake among the datagrams sent. Returns whether it completed. */
+    boolean handshake(PairKeys.Handshake handshake) {
+        sent += handshake.datagrams();
+        bytesSent += handshake.bytes();
+        greetings += handshake.datagrams();
+        greetingBytes += handshake.bytes();
+        return handshake.completed();
     }
 
     void timer(int agent, long token, long now) {
@@ -63,6 +76,8 @@ final class ShardCounters {
         entryDatagrams += other.entryDatagrams;
         lost += other.lost;
         lies += other.lies;
+        greetings += other.greetings;
+        greetingBytes += other.greetingBytes;
         fingerprint += other.fingerprint;
     }
 

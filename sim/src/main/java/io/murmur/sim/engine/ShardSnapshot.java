@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import io.murmur.sim.network.PairKeys;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ record ShardSnapshot(
         TimingWheel timers,
         @Nullable PausedAgents paused,
         @Nullable Interceptor @Nullable [] interceptors,
+        @Nullable PairKeys pairs,
         List<QueueContents> inFlight) {
     /**
      * The contents of a datagram queue.

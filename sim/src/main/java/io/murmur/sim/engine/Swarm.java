@@ -59,7 +59,7 @@ public final class Swarm implements AutoCloseable {
         layout = plan.layout();
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
-            case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions());
+            case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions(), plan.pairsMax() > 0);
         };
         shards = new Shard[layout.shards()];
         workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, chunks);

@@ -58,6 +58,16 @@ public final class SwarmCounters {
         return counters.lies;
     }
 
+    /** Returns how many of the datagrams sent were greetings, which establish pair keys. */
+    public long greetings() {
+        return counters.greetings;
+    }
+
+    /** Returns how many of the bytes sent were in greetings. */
+    public long greetingBytes() {
+        return counters.greetingBytes;
+    }
+
     /** Returns the number of complete entries received, whether or not they were applied. */
     public long payloads() {
         return events(EventKind.ENTRY_APPLIED) + events(EventKind.ENTRY_IGNORED);

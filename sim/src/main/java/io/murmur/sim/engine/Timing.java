@@ -14,11 +14,13 @@ interface Timing {
     /** Sets the network conditions from now on. */
     void conditions(NetworkConditions conditions);
 
+    NetworkConditions conditions();
+
     /** Called between intervals, before a command runs on an agent. */
     void command();
 
-    /** Sends a datagram from the shard's current agent. */
-    void send(Shard from, int receiver, DatagramWriter datagram);
+    /** Sends a datagram from the shard's current agent, after it has waited for a handshake. */
+    void send(Shard from, int receiver, DatagramWriter datagram, long waitNanos);
 
     /** Schedules a timer for the shard's current agent. */
     void schedule(Shard of, long delayNanos, long token);

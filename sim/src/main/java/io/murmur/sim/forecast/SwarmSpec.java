@@ -53,7 +53,7 @@ public record SwarmSpec(
         return new SwarmSpec(
                         agents,
                         zones,
-                        new AgentSettings(settings.settings(), settings.hierarchy(), List.of()),
+                        new AgentSettings(settings.settings(), settings.hierarchy(), settings.pairsMax(), List.of()),
                         within,
                         between,
                         loss,
@@ -70,14 +70,15 @@ public record SwarmSpec(
         Regions regions = new Regions(zones, block(), zones > 1, between);
         NetworkConditions conditions = new NetworkConditions(seed, loss, 0, 0, within, regions, List.of());
         return new Plan(
-                agents,
-                agents,
-                settings.settings(),
-                settings.hierarchy(),
-                TimingKind.NETWORK,
-                seed,
-                threads,
-                Plan.shardSize(agents, TimingKind.NETWORK),
-                conditions);
+                        agents,
+                        agents,
+                        settings.settings(),
+                        settings.hierarchy(),
+                        TimingKind.NETWORK,
+                        seed,
+                        threads,
+                        Plan.shardSize(agents, TimingKind.NETWORK),
+                        conditions)
+                .withPairs(settings.pairsMax());
     }
 }

@@ -145,6 +145,8 @@ public final class JsonResults {
         node.put("datagramsPerAgent", result.datagramsPerAgent());
         node.put("payloadsPerAgent", result.payloadsPerAgent());
         node.put("bytesPerAgent", result.bytesPerAgent());
+        node.put("greetingsPerAgent", result.greetingsPerAgent());
+        node.put("greetingBytesPerAgent", result.greetingBytesPerAgent());
         node.put("heapBytesPerAgent", result.heapBytesPerAgent());
         node.put("mailBytesPerAgent", result.mailBytesPerAgent());
         node.put("events", result.events());

@@ -48,6 +48,12 @@ public final class ResultTable {
             print("rounds to form one tree", result.growth().tree());
         }
         row("bytes sent per agent", whole(result.bytesPerAgent()), "");
+        if (result.greetingsPerAgent() > 0) {
+            row(
+                    "greetings sent per agent",
+                    number(result.greetingsPerAgent()),
+                    whole(result.greetingBytesPerAgent()) + " bytes; included above");
+        }
         if (result.heapBytesPerAgent() > 0 && result.agents() >= HEAP_AGENTS_MIN) {
             String mail = "plus up to " + whole(result.mailBytesPerAgent()) + " for datagrams in flight";
             row("heap bytes per agent", whole(result.heapBytesPerAgent()), mail);

@@ -3,6 +3,8 @@ package io.murmur.sim.run;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.sim.engine.EventSink;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +45,7 @@ final class RejectedForgeries implements EventSink.Factory {
     private boolean isRejection(Event event) {
         return switch (event) {
             case Event.Refuted _ -> true;
+            case Refused refused -> refused.reason() != Refusal.FORGED_ENTRY && liars.contains(refused.member());
             case Event.EntryIgnored ignored -> ignored.reason() == Event.IgnoreReason.FORGED;
             case TreeEvent.Rejected refused -> liars.contains(refused.from());
             case TreeEvent.Elected elected ->

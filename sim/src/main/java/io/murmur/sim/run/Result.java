@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param datagramsPerAgent datagrams sent since the first write, including lost ones
  * @param payloadsPerAgent entries received since the first write
  * @param bytesPerAgent the size of those datagrams, without IP and UDP headers
+ * @param greetingsPerAgent how many of those datagrams were greetings, which establish pair keys
+ * @param greetingBytesPerAgent their size
  * @param heapBytesPerAgent the heap used by agents, their state, rosters and timers: live heap after a final
  *     collection, less the heap before the swarm was created and the buffers for datagrams in flight; 0 if the
  *     scenario has operations
@@ -53,6 +55,8 @@ public record Result(
         double datagramsPerAgent,
         double payloadsPerAgent,
         double bytesPerAgent,
+        double greetingsPerAgent,
+        double greetingBytesPerAgent,
         double heapBytesPerAgent,
         double mailBytesPerAgent,
         long events,

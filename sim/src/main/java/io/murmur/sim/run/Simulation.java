@@ -343,6 +343,8 @@ public final class Simulation {
                 (figures.sent() - before.sent()) * perAgent,
                 (figures.payloads() - before.payloads()) * perAgent,
                 (figures.bytesSent() - before.bytesSent()) * perAgent,
+                (figures.greetings() - before.greetings()) * perAgent,
+                (figures.greetingBytes() - before.greetingBytes()) * perAgent,
                 heapBytes,
                 mailBytes * perAgent,
                 figures.inputs(),
