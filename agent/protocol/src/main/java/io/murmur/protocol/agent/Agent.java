@@ -214,6 +214,7 @@ public final class Agent {
             case Timer.HEAL -> membership.discovery().heal(turn);
             case Timer.LEAVE -> stop(turn);
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
+            case Timer.WATERMARK -> gossip.onWatermarkTimer(Departure.earliestMillis(dead()));
             case Timer.CONTENT -> gossip.contents().fire();
             case Timer.EXPIRY -> writes.onExpiryTimer(turn);
             default -> {

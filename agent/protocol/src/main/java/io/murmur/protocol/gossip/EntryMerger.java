@@ -168,7 +168,16 @@ public final class EntryMerger {
     private void merge(List<Entry> fresh, long theirWatermark) {
         local.state(local.tools()
                 .transitions()
-                .apply(local.state(), fresh, theirWatermark, local.tools().hasher()));
+                .apply(
+                        local.state(),
+                        fresh,
+                        capped(theirWatermark),
+                        local.tools().hasher()));
+    }
+
+    /** Caps a peer's watermark at the local one. A higher one would let it replace entries with older versions. */
+    private long capped(long theirWatermark) {
+        return Math.min(theirWatermark, local.state().watermark());
     }
 
     private static List<Message.Push> with(List<Message.Push> fresh, Message.Push push) {
@@ -212,7 +221,7 @@ public final class EntryMerger {
     }
 
     private @Nullable IgnoreReason reasonToIgnore(Entry entry, long theirWatermark) {
-        IgnoreReason reason = switch (local.state().judge(entry, theirWatermark)) {
+        IgnoreReason reason = switch (local.state().judge(entry, capped(theirWatermark))) {
             case FRESH -> null;
             case DUPLICATE -> IgnoreReason.DUPLICATE;
             case STALE -> IgnoreReason.STALE;
@@ -260,6 +269,7 @@ public final class EntryMerger {
         if (hops == 1 && sameGroup) { // directly from the writer, not from a repair
             deliveryDelay().sample(delay);
         }
+        watermarks.applied(entry);
         contents.applied(entry, reply.to());
         extension.onEntryApplied(entry);
         trackExpiry(entry);

@@ -143,6 +143,15 @@ public final class Gossip {
         timer.expedite(updateInterval());
     }
 
+    /**
+     * Handles the timer of a poll for a higher watermark.
+     *
+     * @param deadSinceMillis the earliest time of death among the dead members, or {@link Long#MAX_VALUE}
+     */
+    public void onWatermarkTimer(long deadSinceMillis) {
+        watermarks.fire(repair, deadSinceMillis);
+    }
+
     /** Records a system suspend. */
     public void slept(long nanos) {
         watermarks.slept(nanos);
@@ -316,7 +325,8 @@ public final class Gossip {
 
     /** Handles the response that the roots match. */
     public void onSame(Message.Same message, Reply reply, DatagramReader header) {
-        if (close(message.exchange(), header.sender(), Agreement.SAME)) {
+        if (!watermarks.onResponse(message.exchange(), header, reply)
+                && close(message.exchange(), header.sender(), Agreement.SAME)) {
             compared(true, header.sender(), reply.reach());
             watermarks.onSame(header, reply.reach());
         }
@@ -324,7 +334,8 @@ public final class Gossip {
 
     /** Handles the response that the roots differ. Any entries in the same datagram are already merged. */
     public void onDiffers(Message.Differs message, Reply reply, DatagramReader header) {
-        if (!close(message.exchange(), header.sender(), Agreement.DIFFERENT)) {
+        if (watermarks.onResponse(message.exchange(), header, reply)
+                || !close(message.exchange(), header.sender(), Agreement.DIFFERENT)) {
             return;
         }
         boolean sameGroup = reply.reach() == Scope.GROUP;

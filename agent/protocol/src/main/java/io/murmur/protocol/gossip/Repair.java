@@ -4,7 +4,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Dissemination;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * different groups compare only the swarm half of the trie.
  *
  * <p>The descent is stateless: each response depends only on its request, so a lost datagram costs only a later round.
- * An agent whose watermark is behind its peer's discards what the peer has collected, and adopts the watermark once
- * nothing else differs.
+ * An agent whose watermark is behind its peer's reports to {@link Watermarks} what the peer seems to have collected.
  */
 public final class Repair {
     /** The maximum number of entries in one response. */
@@ -89,13 +88,19 @@ public final class Repair {
         }
     }
 
+    /** Starts a trie comparison with a witness of a watermark. */
+    void start(TreeLinks.Peer witness, Scope reach) {
+        local.observe(new Event.RepairStarted(witness.id()));
+        local.send(witness.address(), nodes(0, 0, reach), reach);
+    }
+
     /** Compares a peer's sixteen subtree hashes, and responds with the children or entries of those that differ. */
     public void nodes(Message.Nodes message, Reply reply, DatagramReader header) {
         Scope reach = reply.reach();
         if (!reach.covers(message.path())) {
             return;
         }
-        watermarks.adopt(header, reach);
+        boolean behind = watermarks.forRepair(header, reply) > local.state().watermark();
         if (merger.full()) {
             return; // any response would solicit entries
         }
@@ -105,6 +110,7 @@ public final class Repair {
             reply.add(leaves(message.depth(), message.path()));
             return;
         }
+        boolean lists = !watermarks.awaitsListing(header, reply); // otherwise descends until the peer lists
         int budget = PUSHES_MAX;
         int first = local.random().nextInt(Children.COUNT);
         for (int i = 0; i < Children.COUNT && !reply.exhausted(); i++) {
@@ -114,10 +120,9 @@ public final class Repair {
             if (!reach.covers(path) || hashAt(depth, path) == theirs) {
                 continue;
             }
-            if (theirs == 0
-                    && watermarks.forRepair(header, reach) <= local.state().watermark()) {
+            if (theirs == 0 && !behind) {
                 budget -= pushBelow(reply, depth, path, budget);
-            } else if (trie.sizeAt(depth, path) <= LeafSummaries.MAX) {
+            } else if (lists && trie.sizeAt(depth, path) <= LeafSummaries.MAX) {
                 reply.add(leaves(depth, path));
             } else {
                 reply.add(nodes(depth, path, reach));
@@ -132,7 +137,7 @@ public final class Repair {
     public void leaves(Message.Leaves message, Reply reply, DatagramReader header) {
         LeafSummaries theirs = message.stamps();
         Scope reach = reply.reach();
-        long watermark = watermarks.forRepair(header, reach);
+        long watermark = watermarks.forRepair(header, reply);
         boolean behind = watermark > local.state().watermark();
         List<Entry> missing = new ArrayList<>();
         List<Entry> collected = new ArrayList<>();
@@ -145,8 +150,7 @@ public final class Repair {
             }
         });
         if (!collected.isEmpty()) {
-            List<Hash> keys = collected.stream().map(Entry::key).toList();
-            local.state(local.state().discard(keys, watermark));
+            watermarks.onLacking(collected, header, reply);
         }
         pushAll(reply, missing, PUSHES_MAX);
         for (int i = 0; i < theirs.size(); i++) {
@@ -156,7 +160,6 @@ public final class Repair {
                 request(reply, theirs.key(i), theirs.version(i), 1);
             }
         }
-        watermarks.adopt(header, reach);
     }
 
     /** Handles an offer, and requests the entry if it is newer. */

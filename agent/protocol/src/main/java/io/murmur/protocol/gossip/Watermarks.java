@@ -4,13 +4,13 @@ import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
-import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.DatagramReader;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,30 +19,28 @@ import org.jspecify.annotations.Nullable;
  * a peer's. It moves in steps of 1/8 of the retention, so that all agents compute the same value.
  *
  * <p>An agent that returns from an outage finds a higher watermark. Entries below it that only this agent has were
- * deleted in the meantime, and {@link Repair} discards them before the watermark is adopted. Until then, the agent
- * accepts such old entries only from peers with the higher watermark. Other peers may have been away too, and would
- * resurrect what it has discarded.
+ * deleted in the meantime, so it discards them before it adopts the watermark. That destroys data if the watermark is a
+ * lie, so a peer's watermark has no effect until the {@link WatermarkFollower} has confirmed it.
  *
  * <p>Each group raises its own watermark, which covers all of its entries. Another group's watermark therefore affects
- * only swarm-scoped entries, and only if this agent could raise its own. Otherwise it is capped at the local one.
+ * only swarm-scoped entries, and only if this agent could raise its own.
  */
 final class Watermarks implements KeyExpirer.Completeness {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int STEPS = 8;
+    private static final long NO_OUTAGE = Long.MAX_VALUE;
 
     private final AgentContext local;
     private final GossipSettings settings;
     private final Extension extension;
     private long intactSinceNanos = Long.MIN_VALUE;
     private long agreedNanos = Long.MIN_VALUE / 2;
-    private @Nullable Ahead ahead;
 
-    /**
-     * A watermark above the local one.
-     *
-     * @param seenNanos when it was last seen from a peer
-     */
-    private record Ahead(long watermark, long seenNanos) {}
+    /** When the current or recent outage of members or groups began, in Unix milliseconds. */
+    private long outageMillis = NO_OUTAGE;
+
+    /** Null until a peer shows a higher watermark. */
+    private @Nullable WatermarkFollower follower;
 
     Watermarks(AgentContext local, GossipSettings settings, Extension extension) {
         this.local = local;
@@ -59,33 +57,45 @@ final class Watermarks implements KeyExpirer.Completeness {
         return (int) agreedNanos;
     }
 
-    /**
-     * Returns the peer's effective watermark for merging its entries. An implausible one counts as none. A higher one
-     * from this group is remembered; one from another group is capped at the local watermark.
-     */
+    /** Returns the watermark of a peer that sends entries. An implausible one counts as none. */
     long forMerge(DatagramReader header, Scope reach) {
-        return reach == Scope.GROUP
-                ? observe(header)
+        return reach == Scope.GROUP ? observe(header) : validated(header);
+    }
+
+    /** Returns a peer's watermark in a repair. One that this agent would not follow is capped at the local one. */
+    long forRepair(DatagramReader header, Reply reply) {
+        if (reply.reach() == Scope.GROUP || extension.followsWatermarkOf(header.group())) {
+            return observe(header);
+        }
+        return followsOtherGroups() || awaitsListing(header, reply)
+                ? validated(header)
                 : Math.min(validated(header), local.state().watermark());
     }
 
-    /**
-     * Returns the peer's effective watermark for a repair. If it is higher, older entries that the peer lacks are
-     * discarded.
-     */
-    long forRepair(DatagramReader header, Scope reach) {
-        boolean follows = reach == Scope.GROUP
-                || (settled() && extension.allGroupsReachable())
-                || extension.followsWatermarkOf(header.group());
-        return follows ? observe(header) : forMerge(header, reach);
+    /** Returns whether this agent lacks nothing of its own group, and may therefore follow the watermark of others. */
+    boolean followsOtherGroups() {
+        return settled() && extension.allGroupsReachable();
     }
 
     private long observe(DatagramReader header) {
         long theirs = validated(header);
-        if (theirs > local.state().watermark() && theirs >= ahead()) {
-            ahead = new Ahead(theirs, local.nowNanos());
+        if (theirs > local.state().watermark()) {
+            follower().onHint(theirs, header.sender());
         }
         return theirs;
+    }
+
+    private WatermarkFollower follower() {
+        WatermarkFollower known = follower;
+        if (known == null) {
+            known = new WatermarkFollower(local, this, extension, settings.intervalNanos());
+            follower = known;
+        }
+        return known;
+    }
+
+    private @Nullable WatermarkPoll poll() {
+        return follower == null ? null : follower.poll();
     }
 
     private long validated(DatagramReader header) {
@@ -93,62 +103,92 @@ final class Watermarks implements KeyExpirer.Completeness {
         if (theirs <= Version.NEVER) {
             return Version.NEVER;
         }
+        return isPlausible(theirs) ? theirs : Version.NEVER;
+    }
+
+    /** Returns whether a correct clock could have produced a watermark at this version. */
+    private boolean isPlausible(long version) {
         long latestNanos = local.wallNanos() + settings.driftNanosMax() - settings.tombstoneNanos();
-        return Version.millis(theirs) <= latestNanos / NANOS_PER_MILLI ? theirs : Version.NEVER;
+        return Version.millis(version) <= latestNanos / NANOS_PER_MILLI;
     }
 
     /**
-     * Returns whether an entry is below a higher watermark that is about to be adopted, and its sender has not reached
-     * it.
+     * Returns whether an entry is below a confirmed watermark that its sender has not reached. The sender may have been
+     * away too, and would resurrect what this agent has discarded.
      */
     boolean overtaken(Entry entry, long theirs) {
-        long higher = ahead();
+        long higher = confirmed();
         return entry.version() <= higher && theirs < higher;
     }
 
     /**
-     * Returns the highest recently seen watermark above the local one. It times out: if every agent that had it is
-     * gone, what they collected is unknown, and the others must still be able to converge.
+     * Returns the confirmed watermark above the local one. It ends with its poll: if every agent that had it is gone,
+     * what they collected is unknown, and the others must still be able to converge.
      */
-    private long ahead() {
-        if (ahead != null && (ahead.watermark <= local.state().watermark() || isStale(ahead.seenNanos))) {
-            ahead = null;
-        }
-        return ahead == null ? Version.NEVER : ahead.watermark;
+    private long confirmed() {
+        WatermarkPoll poll = poll();
+        return poll == null ? Version.NEVER : poll.confirmed();
     }
 
     private boolean isStale(long nanos) {
         return local.nowNanos() - nanos > settings.quietIntervalNanosMax();
     }
 
-    /** Adopts a peer's higher watermark if it may be followed and both sides have the same entries. */
-    void adopt(DatagramReader header, Scope reach) {
-        State state = local.state();
-        long theirs = forRepair(header, reach);
-        if (theirs > state.watermark() && header.rootIs(rootUnder(theirs, reach))) {
-            local.state(state.adopt(theirs));
+    /** Handles a received entry that was applied. */
+    void applied(Entry entry) {
+        WatermarkPoll poll = poll();
+        if (poll != null && isPlausible(entry.version())) {
+            poll.voidMatches();
         }
     }
 
-    /** Handles matching roots. A swarm root includes no watermark, so there may still be one to adopt. */
+    /** Handles the response to a digest. Returns false unless a poll sent that digest. */
+    boolean onResponse(int exchange, DatagramReader header, Reply reply) {
+        return follower != null && follower.onResponse(exchange, validated(header), header, reply);
+    }
+
+    /** Handles matching roots. A swarm root includes no watermark, so there may still be one to follow. */
     void onSame(DatagramReader header, Scope reach) {
         if (reach == Scope.SWARM && extension.followsWatermarkOf(header.group())) {
-            adopt(header, reach);
+            observe(header);
         }
     }
 
-    /** Returns the root that the local entries would have under another watermark. The swarm root includes none. */
-    private Hash rootUnder(long theirs, Scope reach) {
-        Hasher hasher = local.tools().hasher();
-        return reach == Scope.SWARM
-                ? local.root(reach)
-                : hasher.root(local.state().trie().hash(hasher), theirs);
+    /** Returns whether a poll needs this peer to list its entries. */
+    boolean awaitsListing(DatagramReader header, Reply reply) {
+        WatermarkPoll poll = poll();
+        return poll != null && poll.awaitsListing(header, reply);
+    }
+
+    /** Handles entries that a peer lacks, and that its higher watermark covers. */
+    void onLacking(List<Entry> entries, DatagramReader header, Reply reply) {
+        observe(header);
+        follower().onLacking(entries, header, reply);
+    }
+
+    /**
+     * Handles the timer of the follower.
+     *
+     * @param deadSinceMillis the earliest time of death among the dead members
+     */
+    void fire(Repair repair, long deadSinceMillis) {
+        outageMillis = Math.min(outageMillis, deadSinceMillis);
+        follower().fire(repair);
+    }
+
+    /**
+     * Returns whether a watermark is well before every outage, so that it covers no entry which only unreachable
+     * agents have. Honest agents stop raising theirs when an outage begins, a full retention after it.
+     */
+    boolean precedesOutages(long watermark) {
+        return Version.millis(watermark) <= outageMillis - settings.tombstoneNanos() / NANOS_PER_MILLI / 2;
     }
 
     /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
     void slept(long nanos) {
         if (nanos > settings.quietIntervalNanosMax()) {
             intactSinceNanos = local.nowNanos();
+            outageMillis = Math.min(outageMillis, local.nowMillis() - nanos / NANOS_PER_MILLI);
         }
     }
 
@@ -158,24 +198,34 @@ final class Watermarks implements KeyExpirer.Completeness {
      * that missed them too.
      */
     void raise() {
-        State state = local.state();
         if (intactSinceNanos == Long.MIN_VALUE || mayLackEntries()) {
             intactSinceNanos = local.nowNanos();
+            outageMillis = Math.min(outageMillis, local.nowMillis());
+        } else if (outageMillis != NO_OUTAGE && isComplete()) {
+            outageMillis = NO_OUTAGE;
         }
-        if (state.tombstones() == 0 || !settled() || ahead() != Version.NEVER) {
-            return;
-        }
-        long step = Math.max(1, settings.tombstoneNanos() / STEPS);
-        long collectedNanos = (local.wallNanos() - settings.tombstoneNanos()) / step * step;
-        if (collectedNanos <= 0 || Version.of(collectedNanos / NANOS_PER_MILLI, 0) <= state.watermark()) {
-            return;
-        }
-        State collected = state.collect(Version.of(collectedNanos / NANOS_PER_MILLI, 0));
+        State state = local.state();
+        State collected = state.tombstones() == 0 ? state : collected();
         if (collected.tombstones() < state.tombstones()) {
             local.state(collected);
             local.observe(
                     new Event.TombstonesCollected(state.tombstones() - collected.tombstones(), collected.watermark()));
         }
+    }
+
+    /** Raises the watermark under the same conditions, even if no tombstone is collected. */
+    void raiseWithoutTombstones() {
+        raise();
+        local.state(collected());
+    }
+
+    /** Returns the state under the highest watermark that this agent may set by itself. */
+    private State collected() {
+        long step = Math.max(1, settings.tombstoneNanos() / STEPS);
+        long collectedNanos = (local.wallNanos() - settings.tombstoneNanos()) / step * step;
+        return collectedNanos > 0 && settled() && confirmed() == Version.NEVER
+                ? local.state().collect(Version.of(collectedNanos / NANOS_PER_MILLI, 0))
+                : local.state();
     }
 
     /** Returns whether an unreachable agent may have entries that this one lacks. Without peers, that is unknown. */

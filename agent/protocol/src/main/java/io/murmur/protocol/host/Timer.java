@@ -15,6 +15,7 @@ public final class Timer {
     public static final int DUPLICATE = 8;
     public static final int EXPIRY = 9;
     public static final int CONTENT = 10;
+    public static final int WATERMARK = 13;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

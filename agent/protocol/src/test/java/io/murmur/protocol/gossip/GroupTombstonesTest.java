@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.TreeLinks;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.testing.Swarm;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,7 +33,7 @@ class GroupTombstonesTest {
 
     /** Returns two groups with the same swarm-scoped keys, each with its own group-scoped keys. */
     private Swarm twoGroups(long seed) {
-        Swarm swarm = Swarm.ofGroups(TombstonesTest.forgetful(), seed, SIZE, SIZE);
+        Swarm swarm = linked(seed, SIZE);
         for (int i = 0; i < 20; i++) {
             swarm.put(i % (2 * SIZE), "key" + i, "value");
             swarm.put(0, "own" + i, new byte[9], Scope.GROUP);
@@ -38,6 +43,42 @@ class GroupTombstonesTest {
         link(swarm, 10);
         assertTrue(agree(swarm));
         return swarm;
+    }
+
+    /** Returns two groups of this size, whose agents know those of the other. */
+    static Swarm linked(long seed, int size) {
+        Swarm swarm = new Swarm(TombstonesTest.forgetful(), seed);
+        for (int group = 0; group < 2; group++) {
+            long id = group + 1;
+            Roster own = Roster.of(members(group, size));
+            OtherGroup other = new OtherGroup(members(1 - group, size));
+            swarm.extending(local -> {
+                local.changeGroup(id, own);
+                return other;
+            });
+            IntStream.range(0, size).forEach(_ -> swarm.add(own, swarm.emptyState(), id));
+        }
+        return swarm;
+    }
+
+    private static List<Member> members(int group, int size) {
+        return IntStream.range(group * size, (group + 1) * size)
+                .mapToObj(Swarm::member)
+                .toList();
+    }
+
+    private record OtherGroup(List<Member> members) implements Extension, TreeLinks {
+        @Override
+        public TreeLinks links() {
+            return this;
+        }
+
+        @Override
+        public List<Peer> outsiders(int wanted) {
+            return members.stream()
+                    .map(member -> new Peer(member.id(), member.address()))
+                    .toList();
+        }
     }
 
     private void link(Swarm swarm, int times) {

@@ -1,0 +1,248 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.TreeLinks.Peer;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what one set of {@link Witnesses} shows: each one's watermark, whether it has this agent's entries, and
+ * which of them it lacks. It uses digests and repairs, to which every release responds. Nothing carries over to the next
+ * poll, so liars cannot accumulate a quorum over several samples.
+ */
+final class WatermarkPoll {
+    /** The number of digests per step. */
+    private static final int DIGESTS_MAX = 16;
+
+    /** The number of repairs that each step starts. */
+    private static final int REPAIRS_MAX = 4;
+
+    private final AgentContext local;
+    private final Witnesses selected;
+    private final long group;
+    private final long base;
+    private final List<Witness> witnesses = new ArrayList<>();
+
+    /** The witnesses that lack an entry, by the entry's hash. At most one element for each local entry. */
+    private final Map<Hash, BitSet> lacking = new HashMap<>();
+
+    /** The root that {@link #compared} has under each watermark. Computing one may scan the state. */
+    private final Map<Long, Hash> roots = new HashMap<>();
+
+    private State compared;
+    private long confirmed = Version.NEVER;
+    private int nextDigest;
+    private int nextRepair;
+
+    private static final class Witness {
+        final int index;
+        final Peer peer;
+        final int exchange;
+
+        /** Whether a digest is outstanding. Each one admits one response. */
+        boolean awaited;
+
+        /** The source of its response, which a NAT may have changed; null without one. */
+        @Nullable
+        Address source;
+
+        long watermark = Version.NEVER;
+
+        /** Whether it had the same entries as this agent, apart from the tombstones that it has collected. */
+        boolean matches;
+
+        Witness(int index, Peer peer, int exchange) {
+            this.index = index;
+            this.peer = peer;
+            this.exchange = exchange;
+        }
+    }
+
+    WatermarkPoll(AgentContext local, Witnesses selected) {
+        this.local = local;
+        this.selected = selected;
+        this.group = local.group();
+        this.base = local.state().watermark();
+        this.compared = local.state();
+        selected.peers().forEach(peer -> witnesses.add(new Witness(witnesses.size(), peer, (int) local.nonce())));
+        this.nextDigest = local.random().nextInt(Math.max(1, witnesses.size()));
+    }
+
+    /** Returns whether the agent's watermark or group has changed, or its group has outgrown the quorum. */
+    boolean isObsolete() {
+        return base != local.state().watermark()
+                || group != local.group()
+                || (selected.reach() == Scope.GROUP && Witnesses.quorumOf(local.roster()) > selected.quorum());
+    }
+
+    /** Returns the highest watermark that a quorum has reached, or {@link Version#NEVER} unless it is a higher one. */
+    long confirmed() {
+        return confirmed;
+    }
+
+    /** Sends the next digests. Once a watermark is confirmed, also starts repairs to learn what the witnesses lack. */
+    void step(Repair repair) {
+        if (!compared.equals(local.state())) {
+            compareAnew();
+        }
+        nextDigest = visit(nextDigest, DIGESTS_MAX, witness -> !witness.matches, witness -> {
+            witness.awaited = true;
+            local.send(witness.peer.address(), new Message.Digest(witness.exchange), selected.reach());
+        });
+        if (confirmed != Version.NEVER) {
+            nextRepair = visit(
+                    nextRepair,
+                    REPAIRS_MAX,
+                    witness -> !witness.matches && witness.watermark > base,
+                    witness -> repair.start(witness.peer, selected.reach()));
+        }
+    }
+
+    /** Visits up to {@code max} witnesses round-robin. Returns the index at which to continue. */
+    private int visit(int first, int max, Predicate<Witness> filter, Consumer<Witness> action) {
+        int next = first;
+        for (int i = 0, visited = 0; i < witnesses.size() && visited < max; i++) {
+            Witness witness = witnesses.get(next);
+            next = (next + 1) % witnesses.size();
+            if (filter.test(witness)) {
+                action.accept(witness);
+                visited++;
+            }
+        }
+        return next;
+    }
+
+    private void compareAnew() {
+        compared = local.state();
+        roots.clear();
+    }
+
+    /** Voids all matches, because the agent has received an entry that a higher watermark may cover. */
+    void voidMatches() {
+        witnesses.forEach(witness -> {
+            witness.matches = false;
+            witness.awaited = false;
+        });
+    }
+
+    /**
+     * Records the response to a digest. Returns false if it is not part of this poll.
+     *
+     * @param watermark the sender's watermark, validated
+     */
+    boolean onResponse(int exchange, long watermark, DatagramReader header, Reply reply) {
+        Witness witness = find(header.sender(), reply);
+        if (witness == null || witness.exchange != exchange || !witness.awaited) {
+            return false;
+        }
+        witness.awaited = false;
+        witness.source = reply.to();
+        witness.watermark = watermark;
+        witness.matches = header.rootIs(rootUnder(watermark));
+        confirmed = reachedBy(selected.quorum(), _ -> true);
+        return true;
+    }
+
+    private @Nullable Witness find(long sender, Reply reply) {
+        for (Witness witness : witnesses) {
+            if (witness.peer.id() == sender && reply.reach() == selected.reach()) {
+                return witness;
+            }
+        }
+        return null;
+    }
+
+    private Hash rootUnder(long watermark) {
+        if (roots.size() > DIGESTS_MAX) {
+            roots.clear();
+        }
+        Hasher hasher = local.tools().hasher();
+        return roots.computeIfAbsent(watermark, _ -> {
+            State collected = compared.collect(watermark);
+            return selected.reach() == Scope.SWARM
+                    ? collected.root(Scope.SWARM, hasher)
+                    : hasher.root(collected.trie().hash(hasher), watermark);
+        });
+    }
+
+    /** Returns the highest watermark above the local one that so many of these witnesses have reached, or NEVER. */
+    private long reachedBy(int count, Predicate<Witness> filter) {
+        long[] ascending = witnesses.stream()
+                .filter(witness -> witness.watermark > base && filter.test(witness))
+                .mapToLong(witness -> witness.watermark)
+                .sorted()
+                .toArray();
+        return ascending.length < count ? Version.NEVER : ascending[ascending.length - count];
+    }
+
+    /** Returns the highest watermark that a quorum with this agent's entries has reached, or {@link Version#NEVER}. */
+    long matchedByQuorum() {
+        return reachedBy(selected.quorum(), witness -> witness.matches);
+    }
+
+    /** Returns the highest watermark in the group if every witness has this agent's entries, or {@link Version#NEVER}. */
+    long matchedByAll() {
+        boolean unanimous =
+                selected.reach() == Scope.GROUP && witnesses.stream().allMatch(witness -> witness.matches);
+        return unanimous ? reachedBy(1, _ -> true) : Version.NEVER;
+    }
+
+    /** Returns whether a datagram is from a witness whose listings count. */
+    boolean awaitsListing(DatagramReader header, Reply reply) {
+        return lister(header, reply) != null;
+    }
+
+    private @Nullable Witness lister(DatagramReader header, Reply reply) {
+        Witness witness = confirmed == Version.NEVER ? null : find(header.sender(), reply);
+        return witness != null && reply.to().equals(witness.source) ? witness : null;
+    }
+
+    /**
+     * Records that a peer lacks entries, and discards those that a quorum lacks. Returns whether anything was new.
+     *
+     * @param entries at or below the peer's watermark
+     */
+    boolean onLacking(List<Entry> entries, DatagramReader header, Reply reply) {
+        Witness witness = lister(header, reply);
+        if (witness == null) {
+            return false;
+        }
+        boolean progress = false;
+        List<Hash> deleted = new ArrayList<>();
+        for (Entry entry : entries) {
+            BitSet votes = entry.version() <= confirmed ? votesOn(entry) : null;
+            if (votes != null && !votes.get(witness.index)) {
+                progress = true;
+                votes.set(witness.index);
+                if (votes.cardinality() >= selected.quorum()) {
+                    lacking.remove(entry.hash());
+                    deleted.add(entry.key());
+                }
+            }
+        }
+        local.state(local.state().discard(deleted, confirmed));
+        return progress;
+    }
+
+    private @Nullable BitSet votesOn(Entry entry) {
+        return lacking.size() < local.state().size()
+                ? lacking.computeIfAbsent(entry.hash(), _ -> new BitSet())
+                : lacking.get(entry.hash());
+    }
+}
