@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatermarkPoll {
     /** The number of digests per step. */
-    private static final int DIGESTS_MAX = 16;
+    private static final int DIGESTS_MAX = 32;
 
     /** The number of repairs that each step starts. */
-    private static final int REPAIRS_MAX = 4;
+    private static final int REPAIRS_MAX = 8;
 
     private final AgentContext local;
     private final Witnesses selected;

@@ -45,7 +45,7 @@ record Witnesses(List<Peer> peers, int quorum, Scope reach) {
             }
         };
         if (roster.live() + roster.dead() <= SAMPLE_MAX) {
-            roster.forEach(add::accept);
+            roster.forEach(add);
         } else {
             for (int i = 0; i < DRAWS_MAX && drawn.size() < SAMPLE_MAX; i++) {
                 add.accept(roster.draw(local.nonce()));

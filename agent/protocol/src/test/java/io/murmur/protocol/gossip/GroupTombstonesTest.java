@@ -49,7 +49,7 @@ class GroupTombstonesTest {
     static Swarm linked(long seed, int size) {
         Swarm swarm = new Swarm(TombstonesTest.forgetful(), seed);
         for (int group = 0; group < 2; group++) {
-            long id = group + 1;
+            long id = group + 1L;
             Roster own = Roster.of(members(group, size));
             OtherGroup other = new OtherGroup(members(1 - group, size));
             swarm.extending(local -> {
