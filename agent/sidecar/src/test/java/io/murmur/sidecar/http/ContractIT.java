@@ -68,6 +68,7 @@ class ContractIT {
                 path.contains("/0") || path.matches("/v1/(questions|voters|epoch|revocations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = response.statusCode() == 204 ? 200 : response.statusCode();
-        assertEquals(isMissing ? 404 : hasNoKeyFile ? 409 : 200, status, () -> request + ": " + response.body());
+        int otherwise = request.equals("POST /v1/key-permits") ? 400 : 200; // the body is no permit
+        assertEquals(isMissing ? 404 : hasNoKeyFile ? 409 : otherwise, status, () -> request + ": " + response.body());
     }
 }
