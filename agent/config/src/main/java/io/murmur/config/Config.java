@@ -462,7 +462,7 @@ public record Config(
     private SendBudget allowance() {
         long intervalNanos = gossip.interval().nanos();
         return swarm.topology == Topology.FLAT
-                ? new SendBudget(transport.datagramsMax(), intervalNanos)
+                ? SendBudget.ofDatagrams(transport.datagramsMax(), intervalNanos)
                 : hierarchy().spread().allowance(intervalNanos);
     }
 

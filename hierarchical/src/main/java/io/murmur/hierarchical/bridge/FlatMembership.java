@@ -118,7 +118,7 @@ final class FlatMembership implements Host {
                 compareRosters(datagram, reply);
             }
             case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
-            case Message.PingRequest request -> membership.onPingRequest(request, reply);
+            case Message.PingRequest request -> membership.onPingRequest(request, datagram.sender(), reply);
             default -> {} // claims are already applied
         }
     }

@@ -105,7 +105,7 @@ final class DatagramHandler {
                 compareDigests(datagram, reply);
             }
             case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
-            case Message.PingRequest request -> membership.onPingRequest(request, reply);
+            case Message.PingRequest request -> membership.onPingRequest(request, datagram.sender(), reply);
             case Message.Extension extended -> extension.receive(extended.body(), datagram, reply);
         }
     }

@@ -39,7 +39,7 @@ public record Settings(
                 gossip,
                 MembershipSettings.lan(),
                 Limits.DEFAULT,
-                new SendBudget(8_192, gossip.intervalNanos()),
+                SendBudget.ofDatagrams(8_192, gossip.intervalNanos()),
                 500 * MILLI);
     }
 

@@ -47,6 +47,11 @@ public record SendBudget(int datagramsMax, int payloadsMax, int kept, long inter
         this(datagramsMax, datagramsMax, 0, intervalNanos);
     }
 
+    /** Returns the budget of a flat swarm. A small reserve keeps a flooded agent responding to probes. */
+    public static SendBudget ofDatagrams(int datagramsMax, long intervalNanos) {
+        return new SendBudget(datagramsMax, datagramsMax, Math.min(datagramsMax / 32, Short.MAX_VALUE), intervalNanos);
+    }
+
     /**
      * Returns the budget for a bandwidth. A third of what payloads may not use is reserved for urgent messages.
      *

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * suspect refutes long before the other members probe it.
  */
 final class ClaimVerifier {
+    /** Incarnations wrap around, so unchecked leaps could form a cycle of claims that override each other for ever. */
+    private static final long LEAP_MAX = 1L << 32;
+
     private final AgentContext local;
     private final MembershipSettings settings;
     private final Membership membership;
@@ -37,8 +40,35 @@ final class ClaimVerifier {
 
     // --- claims ----------------------------------------------------------------------------------------------------
 
-    /** Handles another agent's claim that a member is suspect, dead or left, which overrides the current one. */
-    void onAccusation(Member claim, Member current, long source, long sender) {
+    /** Returns whether a claim overrides the current one, and is more than a refutation or a restart in place. */
+    static boolean needsVerification(Member claimed, Member current) {
+        return claimed.overrides(current)
+                && (claimed.status() != Status.ALIVE || leaps(claimed, current) || moves(claimed, current));
+    }
+
+    private static boolean leaps(Member claimed, Member current) {
+        return ((claimed.incarnation() - current.incarnation()) & Long.MAX_VALUE) > LEAP_MAX;
+    }
+
+    private static boolean moves(Member claimed, Member current) {
+        return claimed.incarnation() != current.incarnation()
+                && !claimed.address().equals(current.address());
+    }
+
+    /** Handles a claim that needs verification. An accusation never moves or renames a member. */
+    void verify(Member claimed, Member current, long source, long sender) {
+        boolean leaps = leaps(claimed, current);
+        Member accused = current.with((leaps ? current : claimed).incarnation(), claimed.status());
+        if (claimed.status().live() && (leaps || moves(claimed, current))) {
+            if (!claimed.address().equals(local.self().address())) {
+                open(Kind.PRESENCE, claimed.with(Status.ALIVE), claimed.id(), sender);
+            }
+        } else if (accused.overrides(current)) {
+            onAccusation(accused, current, source, sender);
+        }
+    }
+
+    private void onAccusation(Member claim, Member current, long source, long sender) {
         boolean live = current.status().live();
         boolean dead = claim.status() == Status.DEAD;
         boolean left = claim.status() == Status.LEFT;

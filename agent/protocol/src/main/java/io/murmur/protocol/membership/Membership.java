@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class Membership implements Piggyback {
     private static final int RETRANSMIT_MULTIPLIER = 4;
     private static final int SMALL_SWARM_MAX = 12;
-    /** Incarnations wrap around, so unchecked leaps could form a cycle of claims that override each other for ever. */
-    private static final long LEAP_MAX = 1L << 32;
 
     private final AgentContext local;
     private final MembershipSettings settings;
@@ -92,10 +90,12 @@ public final class Membership implements Piggyback {
         Member current = local.roster().find(claimed.id());
         if (current == null && !replaces(claimed) && isRecentDeath(claimed, source) && hasRoom()) {
             verifier().open(Check.Kind.DEPARTURE, claimed, source, sender);
-        } else if (current == null || !claimed.overrides(current) || isFirstHand(claimed, current, sender, from)) {
-            apply(claimed, current, source, broadcast);
+        } else if (current != null
+                && ClaimVerifier.needsVerification(claimed, current)
+                && !isFirstHand(claimed, current, sender, from)) {
+            verifier().verify(claimed, current, source, sender);
         } else {
-            receiveHearsay(claimed, current, source, broadcast, sender);
+            apply(claimed, current, source, broadcast);
         }
     }
 
@@ -106,24 +106,6 @@ public final class Membership implements Piggyback {
                 from.equals(claimed.address()) || (stays && local.host().provesSenders());
         boolean own = claimed.status() == Status.ALIVE || (claimed.status() == Status.LEFT && stays);
         return own && authentic && sender == claimed.id();
-    }
-
-    /** Handles a third party's claim that overrides the current one. An accusation never moves or renames a member. */
-    private void receiveHearsay(Member claimed, Member current, long source, boolean broadcast, long sender) {
-        long leap = (claimed.incarnation() - current.incarnation()) & Long.MAX_VALUE;
-        boolean moves = leap > 0 && !claimed.address().equals(current.address());
-        if (claimed.status().live() && (moves || leap > LEAP_MAX)) {
-            if (!claimed.address().equals(local.self().address())) {
-                verifier().open(Check.Kind.PRESENCE, claimed.with(Status.ALIVE), claimed.id(), sender);
-            }
-        } else if (claimed.status() == Status.ALIVE) {
-            apply(claimed, current, source, broadcast);
-        } else {
-            Member accused = current.with((leap > LEAP_MAX ? current : claimed).incarnation(), claimed.status());
-            if (accused.overrides(current)) {
-                verifier().onAccusation(accused, current, source, sender);
-            }
-        }
     }
 
     private boolean isRecentDeath(Member claimed, long source) {
@@ -331,31 +313,18 @@ public final class Membership implements Piggyback {
     }
 
     /**
-     * Acknowledges a ping, and confirms or refutes any claim about this agent in it. If it came from an address other than the member's, there is either a NAT in between or a
+     * Acknowledges a ping. If it came from an address other than the member's, there is either a NAT in between or a
      * duplicate identity. The member is notified, at a limited rate, so that it can find out which.
      */
     public void onPing(Message.Ping message, DatagramReader datagram, Reply reply) {
         if (message.target() == local.id()) {
-            if (datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
-                reply.addUrgent(new Message.Update(local.self(), local.id()));
-            }
-            reply.addUrgent(new Message.Ack(message.sequence()));
+            prober.acknowledge(message, datagram, reply);
         }
         Member current = local.roster().find(datagram.sender());
         if (current != null && !current.address().equals(reply.to())) {
             reply.flush();
             duplicates().warn(current, current.at(reply.to()), settings.healIntervalNanos());
         }
-    }
-
-    private boolean hasClaimAboutSelf(DatagramReader datagram) {
-        for (int i = 0; i < datagram.size(); i++) {
-            if (datagram.message(i) instanceof Message.Update update
-                    && update.member().id() == local.id()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Handles an ack, after the claims in its datagram. */
@@ -367,12 +336,12 @@ public final class Membership implements Piggyback {
     }
 
     /** Probes a member on behalf of a peer (an indirect probe). */
-    public void onPingRequest(Message.PingRequest message, Reply reply) {
+    public void onPingRequest(Message.PingRequest message, long sender, Reply reply) {
         Member current = local.roster().find(message.target());
         Address address = message.address();
         Member target = current != null ? current : new Member(message.target(), address, 0, Status.ALIVE, "");
         reply.flush();
-        prober.relay(target, reply.to(), message.sequence());
+        prober.relay(target, new Probe.Request(sender, reply.to(), message.sequence()));
     }
 
     /** Handles a probe timeout. */

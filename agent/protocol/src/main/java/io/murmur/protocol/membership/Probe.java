@@ -11,11 +11,9 @@ final class Probe {
     final int sequence;
     final Member target;
     final long startNanos;
-    /** The agent that requested this probe, or null if it is local. The result goes there, with its sequence number. */
+    /** Null if this probe is the agent's own. */
     @Nullable
-    Address requester;
-
-    int requesterSequence;
+    Request request;
     /** The check that this probe belongs to, or null. */
     @Nullable
     Check check;
@@ -30,6 +28,9 @@ final class Probe {
 
     @Nullable
     Probe next;
+
+    /** A peer's request for an indirect probe. The result goes to its address, with its sequence number. */
+    record Request(long peer, Address address, int sequence) {}
 
     Probe(int sequence, Member target, long startNanos) {
         this.sequence = sequence;

@@ -3,11 +3,13 @@ package io.murmur.protocol.membership;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.ProbeOutcome;
+import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.Arrays;
@@ -36,6 +38,9 @@ public final class Prober {
 
     private final ClaimQueue claims;
     private final SwarmDiscovery discovery;
+
+    /** Null until a probe arrives while the regular send budget is exhausted. */
+    private @Nullable ProbeReserve reserve;
 
     private @Nullable Probe open;
     private int sequence;
@@ -137,21 +142,59 @@ public final class Prober {
 
     /** Probes a new suspect, unless that is under way or many probes are in flight. */
     void probeEagerly(Member suspect) {
-        int own = count(probe -> probe.requester == null);
-        if (own < EAGER_MAX && count(probe -> probe.requester == null && probe.target.id() == suspect.id()) == 0) {
+        int own = count(probe -> probe.request == null);
+        if (own < EAGER_MAX && count(probe -> probe.request == null && probe.target.id() == suspect.id()) == 0) {
             start(newProbe(suspect));
         }
     }
 
     /** Probes a member on behalf of a peer, within the limits. */
-    void relay(Member target, Address requester, int requesterSequence) {
-        if (count(probe -> probe.requester != null) < RELAYED_MAX
-                && count(probe -> requester.equals(probe.requester)) < RELAYED_PER_PEER_MAX) {
+    void relay(Member target, Probe.Request request) {
+        if (count(probe -> probe.request != null) < RELAYED_MAX
+                && count(probe -> probe.request != null && probe.request.peer() == request.peer())
+                        < RELAYED_PER_PEER_MAX) {
             Probe probe = newProbe(target);
-            probe.requester = requester;
-            probe.requesterSequence = requesterSequence;
+            probe.request = request;
             start(probe);
         }
+    }
+
+    /** Acknowledges a ping, and confirms or refutes any claim about this agent that came with it. */
+    void acknowledge(Message.Ping ping, DatagramReader datagram, Reply reply) {
+        if (datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
+            reply.add(new Message.Update(local.self(), local.id()));
+        }
+        if (usesReserve(datagram.sender())) {
+            reply.addUrgent(new Message.Ack(ping.sequence()));
+        } else {
+            reply.add(new Message.Ack(ping.sequence()));
+        }
+    }
+
+    private boolean hasClaimAboutSelf(DatagramReader datagram) {
+        for (int i = 0; i < datagram.size(); i++) {
+            if (datagram.message(i) instanceof Message.Update update
+                    && update.member().id() == local.id()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the next datagram on a peer's behalf needs the urgent reserve, and may use it. */
+    private boolean usesReserve(long peer) {
+        if (local.limiter().hasBudget()) {
+            return false;
+        }
+        if (reserve == null) {
+            reserve = new ProbeReserve();
+        }
+        return reserve.acquire(local, peer);
+    }
+
+    private boolean send(Probe probe, Address to, DatagramWriter datagram) {
+        boolean urgent = probe.request == null || usesReserve(probe.request.peer());
+        return urgent ? local.sendUrgent(to, datagram) : local.send(to, datagram);
     }
 
     /** Probes the member that a claim is about, at the claim's address. */
@@ -193,14 +236,14 @@ public final class Prober {
         }
         claims.fill(datagram, datagram.capacity());
         discovery.piggybackDead(datagram::write);
-        probe.throttled |= !local.sendUrgent(to, datagram);
+        probe.throttled |= !send(probe, to, datagram);
     }
 
     /** A slow agent repeats a check's probe instead of waiting longer. */
     private void scheduleTimeout(Probe probe) {
         long timeout = probe.check == null ? scaled(settings.probeTimeoutNanos()) : settings.probeTimeoutNanos();
         // a relay must send its nack before the requester times out
-        long delay = probe.requester == null ? timeout : timeout * 4 / 5;
+        long delay = probe.request == null ? timeout : timeout * 4 / 5;
         local.schedule(delay, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
     }
 
@@ -211,9 +254,9 @@ public final class Prober {
         if (probe == null) {
             return null;
         }
-        if (probe.requester != null) {
+        if (probe.request != null) {
             remove(probe);
-            local.sendUrgent(probe.requester, new Message.Nack(probe.requesterSequence));
+            respond(probe, probe.request, false);
         } else if (!probe.retried) {
             probe.retried = true;
             ping(probe, local.roster().find(probe.target.id()));
@@ -274,8 +317,8 @@ public final class Prober {
             return null;
         }
         remove(probe);
-        if (probe.requester != null) {
-            forwardAck(probe, probe.requester);
+        if (probe.request != null) {
+            respond(probe, probe.request, true);
             return null;
         }
         if (probe.check == null) {
@@ -286,15 +329,15 @@ public final class Prober {
         return probe.check;
     }
 
-    /** Adds the target's refutation, if it has made one, because the requester may have no direct link to it. */
-    private void forwardAck(Probe probe, Address requester) {
+    /** Sends a relay's result, and any refutation by the target, because the requester may have no link to it. */
+    private void respond(Probe probe, Probe.Request request, boolean acknowledged) {
         Member current = local.roster().find(probe.target.id());
-        DatagramWriter datagram = local.open(requester);
-        datagram.write(new Message.Ack(probe.requesterSequence));
-        if (current != null && current.status() == Status.ALIVE && current.incarnation() > 0) {
+        DatagramWriter datagram = local.open(request.address());
+        datagram.write(acknowledged ? new Message.Ack(request.sequence()) : new Message.Nack(request.sequence()));
+        if (acknowledged && current != null && current.status() == Status.ALIVE && current.incarnation() > 0) {
             datagram.update(current, current.id());
         }
-        local.sendUrgent(requester, datagram);
+        send(probe, request.address(), datagram);
     }
 
     /** Handles a nack from a relay that could not reach the target. */

@@ -240,6 +240,23 @@ class FalseClaimsTest {
         assertTrue(allSee(Status.ALIVE));
     }
 
+    /** Every message of the flood makes the victim send at least one datagram. */
+    @Test
+    void aFloodedMemberStillRespondsToTheOthers() {
+        Settings lan = Settings.lan();
+        SendBudget budget = SendBudget.ofDatagrams(256, lan.gossip().intervalNanos());
+        swarm = Swarm.of(6, new Settings(lan.gossip(), lan.membership(), lan.limits(), budget, lan.leaveNanos()), 41);
+        for (int interval = 0; interval < 25; interval++) {
+            for (int i = 0; i < 150; i++) {
+                lie(VICTIM, new Message.Ping(i, TARGET.id()));
+                lie(VICTIM, new Message.PingRequest(i, LIAR_ID, Swarm.address(99)));
+                lie(VICTIM, new Message.Join(Swarm.member(LIAR)));
+            }
+            swarm.run(budget.intervalNanos());
+        }
+        assertEquals(0, changes(member -> member.id() == TARGET.id()));
+    }
+
     @Test
     void anInventedMemberDiesAndIsForgotten() {
         swarm = Swarm.of(6, TestSettings.withForget(Settings.lan(), 60 * SECOND), 40);
