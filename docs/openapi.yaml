@@ -1477,6 +1477,42 @@ paths:
           description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
+    get:
+      operationId: getRevocations
+      summary: Lists the revocations that the agent has received.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Revocations"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/admission:
+    get:
+      operationId: getAdmission
+      summary: Returns which members of the agent's group have not presented a valid passport.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Admission"
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/ledger/{key}:
     get:
       operationId: getLedgerByKey
@@ -3478,6 +3514,35 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    Admission:
+      description: "Which members have a passport, as far as one agent knows."
+      type: object
+      required:
+        - required
+        - checked
+        - members
+        - unproven
+        - names
+      properties:
+        required:
+          type: boolean
+          description: "whether the agent has `security.admission: passport`"
+        checked:
+          type: boolean
+          description: "whether it checks passports, which needs an authority and envelope version 3"
+        members:
+          type: integer
+          format: int32
+          description: "the number of live members in its group, including itself"
+        unproven:
+          type: integer
+          format: int32
+          description: how many of them have not presented a valid passport to it
+        names:
+          type: array
+          items:
+            type: string
+          description: "the names of those, up to 20"
     Answer:
       description: An answer to a question.
       type: object
@@ -4923,6 +4988,17 @@ components:
         renewed:
           type: boolean
           description: "whether the agent has a later passport, which is still valid"
+    Revocations:
+      description: The revocations that an agent has received.
+      type: object
+      required:
+        - revocations
+      properties:
+        revocations:
+          type: array
+          items:
+            $ref: "#/components/schemas/Revocation"
+          description: ordered by agent id
     Score:
       description: An agent's score for one criterion.
       type: object

@@ -48,6 +48,7 @@ attributes:
         - {id: keyring, value: keyring, brief: The agent cannot apply the swarm's last change of keys. Reported only while that lasts., stability: development}
         - {id: enrolment, value: enrolment, brief: "The agent cannot obtain or renew its passport, or its delegation is invalid or expires soon. Reported only while that lasts.", stability: development}
         - {id: tree, value: tree, brief: "The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts.", stability: development}
+        - {id: admission, value: admission, brief: "The agent is not admitted, or has no capacity for revocations. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.

@@ -131,6 +131,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot apply the swarm's last change of keys, which holds up the rotation."
           description: "`./murmur health` on this agent shows the cause. Give it the key file of an agent that has the change, and run `./murmur reload`."
+      - alert: MurmurAdmissionFails
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"admission\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) is not admitted to its swarm, or has no capacity for revocations."
+          description: "`./murmur health` on this agent shows the cause and the remedy."
       - alert: MurmurMemberFaulty
         expr: "max by (job, murmur_swarm_name, murmur_peer_zone, murmur_peer_name, murmur_peer_id) (murmur_member_faulty)"
         for: 0s

@@ -42,3 +42,14 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="MurmurEnrolmentFails", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: []}
+
+  - name: an agent that stays refused fires, and one that enrols within a minute does not
+    interval: 1m
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="admission"}', values: "1x10"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_trouble="admission"}', values: "1 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurAdmissionFails"}
+        eval_time: 7m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurAdmissionFails", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}

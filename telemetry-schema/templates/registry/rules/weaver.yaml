@@ -183,6 +183,14 @@ params:
       summary: "Agent AGENT cannot apply the swarm's last change of keys, which holds up the rotation."
       description: "`./murmur health` on this agent shows the cause. Give it the key file of an agent that has the change, and run `./murmur reload`."
 
+    - alert: MurmurAdmissionFails
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="admission"}) > 0
+      for: 5m
+      severity: warning
+      summary: "Agent AGENT is not admitted to its swarm, or has no capacity for revocations."
+      description: "`./murmur health` on this agent shows the cause and the remedy."
+      more: "See [admission](admission.md)."
+
     - alert: MurmurMemberFaulty
       expr: max by (PEER) (murmur.member.faulty)
       for: 0s
@@ -330,7 +338,7 @@ params:
       severity: warning
       summary: "The passport of agent AGENT expires in {{ $value | humanizeDuration }}."
       description: "Issue a new one with `murmur ca issue NAME.request`, and replace the file at `security.passport`. 0s means that the agent has no valid passport; `./murmur health` shows why."
-      more: "The agent reloads the file within seconds. See [renewing and revoking](../guides/voting.md#renewing-and-revoking)."
+      more: "The agent reloads the file within seconds. Where passports are required, it is refused a week after the expiry. See [admission](admission.md#expiry)."
 
     # Agents without ledger.bind have no ledger series.
     - alert: MurmurLedgerHasNoLeader

@@ -480,7 +480,9 @@ public final class MurmurAttributes {
         /** The agent cannot obtain or renew its passport, or its delegation is invalid or expires soon. Reported only while that lasts. */
         ENROLMENT("enrolment"),
         /** The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts. */
-        TREE("tree");
+        TREE("tree"),
+        /** The agent is not admitted, or has no capacity for revocations. Reported only while that lasts. */
+        ADMISSION("admission");
 
         private final String value;
 
@@ -1679,7 +1681,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "admission"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "refusal"), Stability.DEVELOPMENT);
         static final Attribute CHECK_KIND = new Attribute(MurmurAttributes.CHECK_KIND, List.of("http", "tcp", "command"), Stability.DEVELOPMENT);

@@ -20,9 +20,6 @@ import java.util.List;
 public final class OwnCredentials implements Feature {
     private static final Logger LOG = System.getLogger(OwnCredentials.class.getName());
 
-    /** How often admitted agents are checked for the end of their grace period. */
-    private static final int EXPIRY_SECONDS = 60;
-
     private final Node node;
     private final PassportAdmission admission;
     private final Publisher publisher;
@@ -35,8 +32,7 @@ public final class OwnCredentials implements Feature {
         this.publisher = new Publisher(node);
         this.tasks = List.of(
                 Feature.every(1, this::publish),
-                Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> entries.reconcile(node)),
-                Feature.every(EXPIRY_SECONDS, admission::notifyListeners));
+                Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> entries.reconcile(node)));
         writeRequest(node.config(), store);
         entries.restore(node.view().state());
         publish();

@@ -8,11 +8,13 @@ import io.murmur.hierarchical.voting.epoch.RevocationTable;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.Credential;
 import io.murmur.sidecar.authority.OwnPassport;
 import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.Store;
@@ -20,10 +22,11 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which agents may be members, and holds this agent's own credential. Thread-safe. */
-public final class PassportAdmission {
+public final class PassportAdmission implements Admission {
     /** Exceeds the roster of a tree's agent, and of most flat swarms. */
     private static final int ADMISSIBLE_MAX = 4_096;
 
@@ -32,6 +35,7 @@ public final class PassportAdmission {
     /** Empty in a swarm without an authority. */
     private final Bytes authority;
 
+    private final Bytes self;
     private final InstantSource clock;
     private final SignatureCheck signatures = new VoteSignatures();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -44,10 +48,18 @@ public final class PassportAdmission {
             .executor(Runnable::run)
             .build();
 
+    private final AtomicBoolean notified = new AtomicBoolean();
+    private final AtomicBoolean pending = new AtomicBoolean();
+    private volatile @Nullable Rejection rejection;
+
+    /** Another agent's claim that this one is not admitted. */
+    record Rejection(Address peer, Refusal reason, long millis) {}
+
     /** Loads the saved revocations and the agent's passport, so that both apply from the first greeting on. */
     public PassportAdmission(Config.Security security, Store store, Troubles troubles, InstantSource clock) {
         this.required = security.admission() == Config.Admission.PASSPORT;
         this.authority = security.authority().isEmpty() ? Bytes.NONE : AuthorityKey.read(security.authority());
+        this.self = store.owner().publicKey();
         this.clock = clock;
         this.revocations = new Revocations(authority, store.decisions(), RevocationTable.CAPACITY, () -> {
             store.save();
@@ -55,9 +67,10 @@ public final class PassportAdmission {
         });
         this.own = security.passport().isEmpty()
                 ? null
-                : new OwnPassport(
-                        Path.of(security.passport()), authority, store.owner().publicKey(), troubles, clock);
-        var _ = reload();
+                : new OwnPassport(Path.of(security.passport()), authority, self, troubles, clock);
+        if (own != null) {
+            var _ = own.poll();
+        }
     }
 
     /** Returns whether members need a passport. */
@@ -65,7 +78,8 @@ public final class PassportAdmission {
         return required;
     }
 
-    /** Returns why the agent with a public key and a credential is not admitted, or null if it is. */
+    /** Checks passports even where none is required, so that operators can see whether they could require one. */
+    @Override
     public @Nullable Refusal check(Bytes key, Bytes credential) {
         Refusal refusal = authority.length() == 0 ? null : validate(key, credential);
         return required ? refusal : null;
@@ -104,11 +118,43 @@ public final class PassportAdmission {
 
     /** Returns whether an agent has presented a passport to this one that is admissible now. */
     boolean hasPassport(long id) {
+        if (id == OwnerKey.idOf(self)) {
+            return checkSelf() == null;
+        }
         Credential credential = admissible.getIfPresent(id);
         return credential != null && recheck(credential) == null;
     }
 
-    /** Returns the credential that this agent presents; empty if it has none. */
+    /** Returns why an agent that requires passports would refuse this one, or null. */
+    @Nullable
+    Refusal checkSelf() {
+        return validate(self, credential());
+    }
+
+    @Override
+    public void refusedBy(Address peer, Refusal reason) {
+        switch (reason) {
+            case NO_PASSPORT, INVALID_PASSPORT, EXPIRED_PASSPORT, REVOKED ->
+                rejection = new Rejection(peer, reason, clock.millis());
+            default -> {}
+        }
+    }
+
+    /** Returns the last rejection of this agent's current credential, or null. */
+    @Nullable
+    Rejection rejection() {
+        return rejection;
+    }
+
+    void forgetRejection() {
+        rejection = null;
+    }
+
+    boolean isFull() {
+        return revocations.isFull(clock.millis());
+    }
+
+    @Override
     public Bytes credential() {
         Credential loaded = own == null ? null : own.loaded();
         return loaded == null ? Bytes.NONE : loaded.encode();
@@ -125,6 +171,7 @@ public final class PassportAdmission {
         Bytes before = credential();
         Passport valid = own == null ? null : own.poll();
         if (!credential().equals(before)) {
+            forgetRejection();
             notifyListeners();
         }
         return valid;
@@ -142,7 +189,19 @@ public final class PassportAdmission {
         listeners.add(listener);
     }
 
+    /** Notifies at once, or at the next tick if it has since the last one: a listener checks all peers again. */
     void notifyListeners() {
-        listeners.forEach(Runnable::run);
+        if (notified.getAndSet(true)) {
+            pending.set(true);
+        } else {
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    void tick() {
+        notified.set(false);
+        if (pending.getAndSet(false)) {
+            notifyListeners();
+        }
     }
 }

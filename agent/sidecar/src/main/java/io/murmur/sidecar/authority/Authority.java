@@ -95,9 +95,27 @@ public final class Authority {
         return unsigned.signed(key.sign(unsigned.subject(hasher)));
     }
 
+    /**
+     * Revokes all passports that an agent has now, without knowing them. This includes those issued within the next
+     * hour, because the clock that dated them may have been ahead.
+     *
+     * @param remaining how long the last of them may still be valid
+     */
+    public Revocation revoke(long id, Duration remaining) {
+        long now = clock.millis();
+        Revocation unsigned = Revocation.of(id, now, now, now + remaining.toMillis());
+        return unsigned.signed(key.sign(unsigned.subject(hasher)));
+    }
+
     /** Returns why a passport is invalid at the current time, or null if it is valid. */
     public Passport.@Nullable ValidationError check(Passport passport) {
         return passport.validate(key.publicKey(), clock.millis(), signatures, hasher);
+    }
+
+    /** Returns whether this authority, or an issuer that it delegated to, signed a passport. */
+    public boolean hasSigned(Credential credential) {
+        return credential.validate(key.publicKey(), clock.millis(), signatures, hasher)
+                != Passport.ValidationError.FOREIGN;
     }
 
     public boolean hasSigned(SignedEpoch epoch) {

@@ -43,7 +43,11 @@ public enum Trouble {
     /** The agent is in no group, or cannot reach the leader of the swarm. */
     TREE(true),
     /** Another member has provably sent forged data. */
-    MEMBER(true);
+    MEMBER(true),
+    /** Other agents refuse this one, because its passport is missing, expired or revoked. */
+    ADMISSION(false),
+    /** The agent has no capacity for another revocation. */
+    REVOCATIONS(true);
 
     private final boolean ready;
 

@@ -6,6 +6,8 @@ import io.murmur.sidecar.admin.AdminRoutes;
 import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.admin.KeyEntries;
 import io.murmur.sidecar.admin.Operations;
+import io.murmur.sidecar.admission.AdmissionRoutes;
+import io.murmur.sidecar.admission.Enforcement;
 import io.murmur.sidecar.admission.OwnCredentials;
 import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.admission.RevocationEntries;
@@ -133,6 +135,8 @@ final class Features {
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));
+        add(new AdmissionRoutes(node, entries, admission));
+        add(new Enforcement(node, admission));
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));

@@ -145,15 +145,6 @@ public final class DecisionDocuments {
     public record EvidenceDocument(String evidence) {}
 
     /**
-     * A published revocation.
-     *
-     * @param agent the id of the agent whose passport is revoked
-     * @param untilMillis until when agents retain it, in milliseconds since the Unix epoch
-     * @param renewed whether the agent has a later passport, which is still valid
-     */
-    public record RevocationDocument(String agent, long untilMillis, boolean renewed) {}
-
-    /**
      * Everything that a third party needs to verify a result.
      *
      * @param certificate the text of the file that {@code murmur verify} reads

@@ -30,21 +30,16 @@ import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes for questions, voters and revocations. */
-public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, RevocationRequests revocations)
-        implements Feature {
+/** The routes for questions and voters. */
+public record DecisionRoutes(QuestionRequests questions, VoterRequests voters) implements Feature {
     public static DecisionRoutes of(Node node, Entries entries) {
-        return new DecisionRoutes(
-                new QuestionRequests(node, entries),
-                new VoterRequests(node, entries),
-                new RevocationRequests(node, entries));
+        return new DecisionRoutes(new QuestionRequests(node, entries), new VoterRequests(node, entries));
     }
 
     @Override
@@ -118,17 +113,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, R
                         .binaryRequestBody()
                         .responds(EpochDocument.class)
                         .writesEntries()
-                        .problems(NO_AUTHORITY, FORGED, FOUNDED),
-                Route.post(
-                                "/v1/revocations",
-                                request ->
-                                        ApiResponse.json(200, revocations.publish(request.body(), request.creation())))
-                        .role(AccessRole.ADMIN)
-                        .summary("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
-                        .binaryRequestBody()
-                        .responds(RevocationDocument.class)
-                        .writesEntries()
-                        .problems(NO_AUTHORITY, FORGED));
+                        .problems(NO_AUTHORITY, FORGED, FOUNDED));
     }
 
     private static String id(ApiRequest request) throws ApiException {

@@ -11,9 +11,9 @@ import io.murmur.sidecar.node.Node;
 import java.util.function.Predicate;
 
 /** The preconditions of the voting requests. */
-record VotingPreconditions(Node node) {
+public record VotingPreconditions(Node node) {
     /** Rejects the request if no authority is configured. */
-    void requireAuthority() throws ApiException {
+    public void requireAuthority() throws ApiException {
         if (node.config().security().authority().isEmpty()) {
             throw new ApiException(Problem.of(
                     ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the authority's public key"));
@@ -31,7 +31,7 @@ record VotingPreconditions(Node node) {
     }
 
     /** Rejects the request unless {@code isSignedBy} accepts the public key of the configured authority. */
-    void requireSigned(Predicate<Bytes> isSignedBy) throws ApiException {
+    public void requireSigned(Predicate<Bytes> isSignedBy) throws ApiException {
         if (!isSignedBy.test(AuthorityKey.read(node.config().security().authority()))) {
             throw new ApiException(
                     Problem.of(ProblemKind.FORGED, "its signature does not match this agent's security.authority"));

@@ -19,6 +19,8 @@ export const REMEDIES = {
   topology: ['Restart the agents that are still flat with swarm.topology: hierarchical, one at a time.', ['doctor']],
   lost: ['Restart or reconnect the agents of the lost groups. If they are gone for good, run murmur forget --group with each id.', ['doctor']],
   tree: ['Check the network between this agent and the others. It finds another group or unit by itself.', ['tree']],
+  admission: ['Give this agent a valid passport.', ['health']],
+  revocations: ['Replace the authority of the swarm, and issue new passports.', ['health']],
   member: ['Stop the agent that is named, and revoke its passport.', ['health']],
   quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],
 };

@@ -71,6 +71,7 @@ public final class DoctorCommand extends ApiCommand {
             out().println(swarm.summary());
         }
         swarm.notes().forEach(out()::println);
+        AdmissionCheck.notes(agent()).forEach(out()::println);
     }
 
     /** Returns a client for the agent, at the address in its configuration if one is given. */

@@ -3,18 +3,21 @@ package io.murmur.sidecar.cli.voting;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.authority.Authority;
+import io.murmur.sidecar.authority.Credential;
 import io.murmur.sidecar.authority.PassportRequest;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.gather.GatherParameters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +29,15 @@ import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code murmur ca} that issue and revoke passports. */
 final class PassportCommands {
+    /** Outlasts any machine, and keeps the year to four digits. */
+    static final int DAYS_MAX = 36_500;
+
     private PassportCommands() {}
 
     @Command(
             name = "issue",
             description = "Issue passports. Each is written next to its request, and replaces an older one.")
     static final class Issue extends SigningCommand {
-        /** Outlasts any machine, and keeps the year to four digits. */
-        private static final int DAYS_MAX = 36_500;
-
         @Parameters(
                 paramLabel = "FILE",
                 arity = "1..*",
@@ -172,21 +175,41 @@ final class PassportCommands {
                             + " passport.")
     static final class Revoke extends SigningCommand {
 
-        @Parameters(paramLabel = "FILE", arity = "1..*", description = "Passports of this authority.")
+        @Parameters(paramLabel = "FILE", arity = "0..*", description = "Passports of this authority.")
         private List<Path> files = new ArrayList<>();
+
+        @Option(
+                names = "--id",
+                paramLabel = "ID",
+                description = "Revoke all passports of the agent with this id, and write ID.revocation. Repeatable.")
+        private List<String> ids = new ArrayList<>();
+
+        @Option(
+                names = "--days",
+                paramLabel = "N",
+                description =
+                        "With --id: the most days for which such a passport may still be valid (default: ${DEFAULT-VALUE}).")
+        private int days = DAYS_MAX;
+
+        @Option(
+                names = "--out",
+                paramLabel = "DIR",
+                description = "With --id: where to write (default: the current directory).")
+        private Path directory = Path.of("");
 
         @Override
         public Integer call() throws IOException {
+            validateOptions();
             Authority authority = authority();
             // Read all files first, so that a bad one leaves nothing half done.
             Map<Path, Passport> passports = new LinkedHashMap<>();
             for (Path file : files) {
-                Passport passport = SwarmFile.PASSPORT.read(file);
+                Credential credential = SwarmFile.CREDENTIAL.read(file);
                 // An expired passport can be revoked too, because a voter keeps its vote after expiry.
-                if (authority.check(passport) == Passport.ValidationError.FOREIGN) {
+                if (!authority.hasSigned(credential)) {
                     throw new Failure(Failure.NEGATIVE, file + " is not signed by this authority");
                 }
-                passports.put(revocationFile(file), passport);
+                passports.put(revocationFile(file), credential.passport());
             }
             Table table = new Table("AGENT", "ID", "PRINCIPAL", "REVOCATION");
             for (Map.Entry<Path, Passport> each : passports.entrySet()) {
@@ -198,10 +221,30 @@ final class PassportCommands {
                         Display.line(passport.principal()),
                         each.getKey().toString());
             }
+            List<String> written = new ArrayList<>(
+                    passports.keySet().stream().map(Path::toString).toList());
+            for (String id : ids) {
+                Path file = directory.resolve(id + ".revocation");
+                SwarmFile.REVOCATION.replace(
+                        file, authority.revoke(HexFormat.fromHexDigitsToLong(id), Duration.ofDays(days)));
+                table.row("-", id, "-", file.toString());
+                written.add(file.toString());
+            }
             table.print(out());
-            out().println("next, at any one agent: murmur revoke "
-                    + passports.keySet().stream().map(Path::toString).collect(Collectors.joining(" ")));
+            out().println("next, at any one agent: murmur revoke " + String.join(" ", written));
             return 0;
+        }
+
+        private void validateOptions() {
+            if (files.isEmpty() && ids.isEmpty()) {
+                throw usageError("specify a passport's FILE, or an agent's --id");
+            }
+            if (ids.stream().anyMatch(id -> GatherParameters.id(id).isEmpty())) {
+                throw usageError("--id takes 16 hexadecimal digits, as `murmur members` shows them");
+            }
+            if (days < 1 || days > DAYS_MAX) {
+                throw usageError("--days must be from 1 to " + DAYS_MAX);
+            }
         }
 
         /** Returns the path of a passport's revocation. */

@@ -1,22 +1,65 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.sidecar.admission.AdmissionDocuments.RevocationDocument;
+import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.gather.GatherParameters;
+import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "revoke", description = "Publish revocations to the swarm, through any one agent.")
+@Command(
+        name = "revoke",
+        description = "Publish revocations to the swarm, through any one agent.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur revoke ada.revocation", "  murmur revoke --member ada --key authority.key"})
 public final class RevokeCommand extends ApiCommand {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The output of `murmur ca revoke`.")
+    /** Enough to show that a name is ambiguous. */
+    private static final int NAMESAKES_MAX = 20;
+
+    @Parameters(paramLabel = "FILE", arity = "0..*", description = "The output of `murmur ca revoke`.")
     private List<Path> files = new ArrayList<>();
 
+    @Option(
+            names = "--member",
+            paramLabel = "MEMBER",
+            description = "Revoke all passports of the member with this name or id. Repeatable.")
+    private List<String> members = new ArrayList<>();
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "With --member: the authority's secret key, which is not sent (default: ./"
+                    + SigningCommand.KEY_FILE + ").")
+    private Path key = Path.of(SigningCommand.KEY_FILE);
+
     @Override
-    public Integer call() {
-        // Read all files first, so that a mistyped name leaves nothing half done.
-        List<byte[]> all = files.stream().map(ApiCommand::content).toList();
+    public Integer call() throws IOException {
+        if (files.isEmpty() && members.isEmpty()) {
+            throw new Failure(Failure.MISUSE, "specify a revocation's FILE, or a --member");
+        }
+        // Prepare all first, so that a mistyped name leaves nothing half done.
+        List<byte[]> all =
+                new ArrayList<>(files.stream().map(ApiCommand::content).toList());
+        for (String member : members) {
+            Revocation signed =
+                    SigningCommand.authority(key).revoke(id(member), Duration.ofDays(PassportCommands.DAYS_MAX));
+            all.add(SwarmFile.REVOCATION.text(signed).getBytes(StandardCharsets.UTF_8));
+        }
         for (byte[] revocation : all) {
             show(
                     client().post("/v1/revocations", revocation),
@@ -27,5 +70,29 @@ public final class RevokeCommand extends ApiCommand {
                                     : "")));
         }
         return 0;
+    }
+
+    /** Members choose their own names, so an id is never looked up as one, and a shared name is rejected. */
+    private long id(String member) {
+        OptionalLong given = GatherParameters.id(member);
+        if (given.isPresent()) {
+            return given.getAsLong();
+        }
+        MembersDocument found =
+                new MemberPages(client(), "&name=" + Client.escaped(member), Duration.ZERO).readAll(NAMESAKES_MAX);
+        warnIfPartial(found.coverage());
+        List<String> ids = found.members().stream()
+                .filter(each -> each.name().equals(member))
+                .map(MemberDocument::id)
+                .toList();
+        if (ids.size() != 1) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    ids.isEmpty()
+                            ? "no member has the name " + member + "; see `murmur members`, or specify its id"
+                            : "several members have the name " + member + "; specify one by id: "
+                                    + String.join(", ", ids));
+        }
+        return HexFormat.fromHexDigitsToLong(ids.getFirst());
     }
 }

@@ -38,6 +38,10 @@ abstract class SigningCommand implements Callable<Integer> {
     }
 
     Authority authority() throws IOException {
+        return authority(file);
+    }
+
+    static Authority authority(Path file) throws IOException {
         if (Files.notExists(file)) {
             throw new Failure(
                     Failure.MISUSE,

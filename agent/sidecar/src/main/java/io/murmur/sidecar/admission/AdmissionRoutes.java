@@ -1,0 +1,128 @@
+package io.murmur.sidecar.admission;
+
+import static io.murmur.sidecar.http.ProblemKind.FORGED;
+import static io.murmur.sidecar.http.ProblemKind.NO_AUTHORITY;
+
+import io.murmur.config.Config;
+import io.murmur.hierarchical.voting.chain.Passports;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.admission.AdmissionDocuments.AdmissionDocument;
+import io.murmur.sidecar.admission.AdmissionDocuments.RevocationDocument;
+import io.murmur.sidecar.admission.AdmissionDocuments.RevocationsDocument;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.voting.VotingPreconditions;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The routes for passports and revocations. */
+public record AdmissionRoutes(Node node, Entries entries, PassportAdmission admission) implements Feature {
+    private static final int NAMES_MAX = 20;
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.post(
+                                "/v1/revocations",
+                                request -> ApiResponse.json(200, publish(request.body(), request.creation())))
+                        .role(AccessRole.ADMIN)
+                        .summary("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
+                        .binaryRequestBody()
+                        .responds(RevocationDocument.class)
+                        .writesEntries()
+                        .problems(NO_AUTHORITY, FORGED),
+                Route.get("/v1/revocations", _ -> ApiResponse.json(200, list()))
+                        .summary("Lists the revocations that the agent has received.")
+                        .responds(RevocationsDocument.class)
+                        .problems(NO_AUTHORITY),
+                Route.get("/v1/admission", _ -> ApiResponse.json(200, describe()))
+                        .summary("Returns which members of the agent's group have not presented a valid passport.")
+                        .responds(AdmissionDocument.class));
+    }
+
+    private AdmissionDocument describe() {
+        Config.Security security = node.config().security();
+        Roster roster = node.view().roster();
+        List<String> names = new ArrayList<>();
+        roster.forEach(member -> {
+            if (member.status().live() && !admission.hasPassport(member.id())) {
+                names.add(member.name());
+            }
+        });
+        return new AdmissionDocument(
+                admission.isRequired(),
+                security.envelopeMin() == 3 && !security.authority().isEmpty(),
+                roster.live(),
+                names.size(),
+                names.stream().sorted().limit(NAMES_MAX).toList());
+    }
+
+    private RevocationsDocument list() throws ApiException {
+        new VotingPreconditions(node).requireAuthority();
+        return new RevocationsDocument(admission.revocations().all().values().stream()
+                .map(this::document)
+                .sorted(Comparator.comparing(RevocationDocument::agent))
+                .toList());
+    }
+
+    private RevocationDocument publish(byte[] body, Creation creation) throws ApiException {
+        VotingPreconditions needs = new VotingPreconditions(node);
+        needs.requireAuthority();
+        Revocation revocation = read(body);
+        Hasher hasher = new Hasher();
+        needs.requireSigned(authority -> revocation.isSignedBy(authority, new VoteSignatures(), hasher));
+        if (admission.isFull() && admission.revocations().get(revocation.id(hasher)) == null) {
+            throw new ApiException(Problem.of(ProblemKind.FULL, AdmissionTroubles.FULL));
+        }
+        byte[] key = Passports.key(node.publicKey(), revocation, hasher);
+        Revocation published = Revocation.read(value(key));
+        // An earlier revocation must not overwrite a later one, which covers more passports.
+        if (published == null || published.fromMillis() < revocation.fromMillis()) {
+            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
+        }
+        return document(revocation);
+    }
+
+    private RevocationDocument document(Revocation revocation) {
+        Hasher hasher = new Hasher();
+        long id = revocation.id(hasher);
+        Passport published = Passport.read(value(Passports.key(revocation.agent(), hasher)));
+        boolean renewed = admission.hasPassport(id) || (published != null && !revocation.covers(published, hasher));
+        return new RevocationDocument(Encodings.hex(id), revocation.untilMillis(), renewed);
+    }
+
+    private Bytes value(byte[] key) {
+        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.position(key, new Hasher()));
+        return entry == null ? Bytes.NONE : Bytes.of(entry.value());
+    }
+
+    private static Revocation read(byte[] body) throws ApiException {
+        try {
+            return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
+        } catch (SwarmFileException e) {
+            throw new ApiException(
+                    Problem.badRequest("the body must be a file written by `murmur ca revoke`: " + e.getMessage()));
+        }
+    }
+}

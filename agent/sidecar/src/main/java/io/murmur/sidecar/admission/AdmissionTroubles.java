@@ -1,0 +1,70 @@
+package io.murmur.sidecar.admission;
+
+import io.murmur.hierarchical.voting.epoch.RevocationTable;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.sidecar.admission.PassportAdmission.Rejection;
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.transport.Addresses;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/** Reports why this agent is not admitted, and that it has no capacity for more revocations. */
+final class AdmissionTroubles {
+    static final String FULL = "the agent holds " + RevocationTable.CAPACITY
+            + " revocations that have not ended, and accepts no more: replace the swarm's authority";
+
+    /** How long a rejection is remembered while the agent has members. They are marked dead well within this time. */
+    static final Duration REJECTION_TTL = Duration.ofMinutes(2);
+
+    private final PassportAdmission admission;
+    private final String file;
+    private final Troubles troubles;
+    private final InstantSource clock;
+
+    /** @param file the value of {@code security.passport} */
+    AdmissionTroubles(PassportAdmission admission, String file, Troubles troubles, InstantSource clock) {
+        this.admission = admission;
+        this.file = file;
+        this.troubles = troubles;
+        this.clock = clock;
+    }
+
+    /** @param alone whether the agent knows no other live member */
+    void update(boolean alone) {
+        Refusal own = admission.isRequired() ? admission.checkSelf() : null;
+        Rejection rejection = admission.rejection();
+        if (own != null) {
+            troubles.raise(Trouble.ADMISSION, "this agent is not admitted: " + explain(own));
+        } else if (rejection != null && alone) {
+            // A rejection is only a hint, so one member cannot use it to make a working agent unready.
+            troubles.raise(
+                    Trouble.ADMISSION,
+                    "the agent at " + Addresses.text(rejection.peer()) + " does not admit this one: "
+                            + explain(rejection.reason()));
+        } else {
+            boolean wasRefused = !troubles.reason(Trouble.ADMISSION).isEmpty();
+            if (rejection != null && (wasRefused || clock.millis() - rejection.millis() > REJECTION_TTL.toMillis())) {
+                admission.forgetRejection();
+            }
+            troubles.clear(Trouble.ADMISSION, "this agent is no longer refused");
+        }
+        if (admission.isFull()) {
+            troubles.raise(Trouble.REVOCATIONS, FULL);
+        } else {
+            troubles.clear(Trouble.REVOCATIONS, "the agent has capacity for revocations again");
+        }
+    }
+
+    private String explain(Refusal reason) {
+        String remedy = "Run `murmur ca issue` on its request, and install the passport "
+                + (file.isEmpty() ? "in a file that security.passport names" : "at " + file);
+        return switch (reason) {
+            case NO_PASSPORT -> "it has no passport. " + remedy;
+            case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy;
+            case REVOKED ->
+                "its passport is revoked. If the machine is safe, empty its data directory and give it a new passport";
+            default -> "its passport is invalid there. Compare security.authority and the clocks of both agents";
+        };
+    }
+}
