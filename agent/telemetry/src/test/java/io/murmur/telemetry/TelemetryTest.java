@@ -237,7 +237,7 @@ class TelemetryTest {
         AgentSnapshot.Group group = new AgentSnapshot.Group(9, true, List.of(new AgentSnapshot.Term(0, 9, 4)));
         List<Member> dead = List.of(AgentSnapshotTest.member(3, Status.DEAD));
         telemetry.observeState(() -> new AgentSnapshot(3, 300, Map.of(Status.ALIVE, 2), dead, group));
-        telemetry.observeTroubles(() -> Set.of(AgentTrouble.CLOCK, AgentTrouble.KEYRING, AgentTrouble.TREE));
+        telemetry.observeTroubles(() -> Set.of(AgentTrouble.values()));
         telemetry.observeSwarm(SwarmSamples::reading);
         telemetry.observeFaulty(() -> List.of(new FaultyGauge.Faulty(EventSamples.PEER, "", "")));
         telemetry.observeDecisions(DecisionSamples::view);

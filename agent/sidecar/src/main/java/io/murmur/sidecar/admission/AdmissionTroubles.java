@@ -1,5 +1,6 @@
 package io.murmur.sidecar.admission;
 
+import io.murmur.config.Config;
 import io.murmur.hierarchical.voting.epoch.RevocationTable;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.sidecar.admission.PassportAdmission.Rejection;
@@ -18,14 +19,13 @@ final class AdmissionTroubles {
     static final Duration REJECTION_TTL = Duration.ofMinutes(2);
 
     private final PassportAdmission admission;
-    private final String file;
+    private final String remedy;
     private final Troubles troubles;
     private final InstantSource clock;
 
-    /** @param file the value of {@code security.passport} */
-    AdmissionTroubles(PassportAdmission admission, String file, Troubles troubles, InstantSource clock) {
+    AdmissionTroubles(PassportAdmission admission, Config.Security security, Troubles troubles, InstantSource clock) {
         this.admission = admission;
-        this.file = file;
+        this.remedy = remedy(security);
         this.troubles = troubles;
         this.clock = clock;
     }
@@ -56,9 +56,17 @@ final class AdmissionTroubles {
         }
     }
 
+    private static String remedy(Config.Security security) {
+        if (security.enrols()) {
+            return "It is requesting one, and reports the trouble `enrolment` if that fails";
+        }
+        return "Run `murmur ca issue` on its request, and install the passport "
+                + (security.passport().isEmpty()
+                        ? "in a file that security.passport names"
+                        : "at " + security.passport());
+    }
+
     private String explain(Refusal reason) {
-        String remedy = "Run `murmur ca issue` on its request, and install the passport "
-                + (file.isEmpty() ? "in a file that security.passport names" : "at " + file);
         return switch (reason) {
             case NO_PASSPORT -> "it has no passport. " + remedy;
             case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy;

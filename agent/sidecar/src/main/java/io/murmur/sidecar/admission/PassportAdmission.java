@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.config.Config;
 import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.RevocationTable;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.host.Refusal;
@@ -15,6 +16,7 @@ import io.murmur.sidecar.authority.Credential;
 import io.murmur.sidecar.authority.OwnPassport;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.pair.Admission;
+import io.murmur.sidecar.pair.Credentials;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.Store;
@@ -23,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which agents may be members, and holds this agent's own credential. Thread-safe. */
@@ -51,6 +54,7 @@ public final class PassportAdmission implements Admission {
     private final AtomicBoolean notified = new AtomicBoolean();
     private final AtomicBoolean pending = new AtomicBoolean();
     private volatile @Nullable Rejection rejection;
+    private volatile BiConsumer<Address, Revocation> onRevoked = (_, _) -> {};
 
     /** Another agent's claim that this one is not admitted. */
     record Rejection(Address peer, Refusal reason, long millis) {}
@@ -138,6 +142,20 @@ public final class PassportAdmission implements Admission {
                 rejection = new Rejection(peer, reason, clock.millis());
             default -> {}
         }
+    }
+
+    @Override
+    public void refused(Address address, Credentials peer, Refusal reason) {
+        Credential credential = reason == Refusal.REVOKED ? Credential.read(peer.credential()) : null;
+        Revocation revocation = credential == null ? null : revocations.covering(credential);
+        if (revocation != null) {
+            onRevoked.accept(address, revocation);
+        }
+    }
+
+    /** Sets the action for a greeting that is refused because of a revocation. It runs on the event loop. */
+    void onRevoked(BiConsumer<Address, Revocation> action) {
+        onRevoked = action;
     }
 
     /** Returns the last rejection of this agent's current credential, or null. */

@@ -10,6 +10,7 @@ import io.murmur.sidecar.authority.OwnPassport;
 import io.murmur.sidecar.security.VoteSignatures;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,11 +71,20 @@ public final class Revocations {
      * Returns whether a passport is revoked. Any revocation of its agent or of an issuer covers a delegated passport:
      * otherwise a renewal between the signing of a revocation and its arrival would escape it.
      */
-    public synchronized boolean covers(Credential credential) {
+    public boolean covers(Credential credential) {
+        return covering(credential) != null;
+    }
+
+    /** Returns a revocation that {@link #covers} a passport, or null. */
+    synchronized @Nullable Revocation covering(Credential credential) {
         Revocation own = table.get(credential.passport().key());
-        return credential.delegation() == null
-                ? own != null && own.covers(credential.passport(), hasher)
-                : own != null || credential.issuers().stream().anyMatch(issuer -> table.get(issuer) != null);
+        if (own != null && (credential.delegation() != null || own.covers(credential.passport(), hasher))) {
+            return own;
+        }
+        return credential.issuers().stream()
+                .flatMap(issuer -> Stream.ofNullable(table.get(issuer)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns all revocations, by agent id. */

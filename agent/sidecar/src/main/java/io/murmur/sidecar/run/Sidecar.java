@@ -16,7 +16,6 @@ import io.murmur.sidecar.http.Servers;
 import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
-import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.Registrations;
@@ -106,7 +105,7 @@ public final class Sidecar implements AutoCloseable {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }
-            node = Node.start(config, keyring, store, loop.next(), all, troubles, Admission.OPEN);
+            node = Node.start(config, keyring, store, loop.next(), all, troubles, admission);
             Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
             Servers servers = Servers.start(
                     node,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.Config;
 import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
@@ -63,12 +64,16 @@ class PassportAdmissionTest {
     }
 
     private PassportAdmission start(String admission) throws IOException {
+        SwarmFile.AUTHORITY.replace(folder.resolve("authority.pub"), authorityKey.publicKey());
+        return new PassportAdmission(security(admission), store, troubles, clock);
+    }
+
+    private Config.Security security(String admission) {
         Path key = folder.resolve("authority.pub");
-        SwarmFile.AUTHORITY.replace(key, authorityKey.publicKey());
         String yaml =
-                "{security: {envelopeMin: 3, admission: %s, authority: '%s', passport: '%s'}, store: {dataDir: '%s'}}";
-        return new PassportAdmission(
-                TestSwarm.parse(yaml.formatted(admission, key, file(), folder)).security(), store, troubles, clock);
+                "{security: {envelopeMin: 3, admission: %s, authority: '%s', passport: '%s'}, store: {dataDir: '%s'}}"
+                        .formatted(admission, key, file(), folder);
+        return TestSwarm.parse(yaml).security();
     }
 
     private Passport issue(OwnerKey agent) {
@@ -83,7 +88,7 @@ class PassportAdmissionTest {
 
     private String trouble(PassportAdmission admission, boolean alone) {
         var _ = admission.reload();
-        new AdmissionTroubles(admission, file().toString(), troubles, clock).update(alone);
+        new AdmissionTroubles(admission, security("passport"), troubles, clock).update(alone);
         return troubles.reason(Trouble.ADMISSION);
     }
 

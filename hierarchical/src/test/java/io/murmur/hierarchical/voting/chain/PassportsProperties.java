@@ -69,6 +69,19 @@ class PassportsProperties {
     }
 
     @Example
+    void aRevocationByIdRevokesAVoter() {
+        Passports passports = passports();
+        assertTrue(learn(passports, published(passport(ADA, 1))));
+        long from = passport(ADA, 1).fromMillis();
+        Revocation unsigned =
+                Revocation.of(VoterDirectory.identity(ADA.publicKey(), hasher).prefix(), from, from, from + 1);
+
+        assertTrue(learn(passports, published(unsigned.signed(AUTHORITY.sign(unsigned.subject(hasher))))));
+        assertTrue(passports.isRevoked(ADA.publicKey()));
+        assertFalse(passports.isRevoked(BEN.publicKey()));
+    }
+
+    @Example
     void aLaterPassportOverridesARevocation() {
         Passports passports = passports();
         Bytes ada = ADA.publicKey();
