@@ -33,7 +33,7 @@ function speakers(group) {
 function describe(group) {
   const sum = group.summary;
   const parts = [
-    'term ' + number(group.term),
+    term(group.term),
     group.zone,
     group.members === undefined ? '' : plural(group.members, 'member'),
     group.role === 'leader' ? 'led by this agent' : group.role ? 'this agent is a ' + group.role.replace('_', '-') : 'above this agent',
@@ -78,4 +78,10 @@ export function fill(container, shown) {
   swarm.on('watching', on => on ? watch.start() : watch.stop());
   swarm.on('members', () => leaderId === null || soon());
   swarm.on('overview', soon); // nothing else reports a change in another group
+}
+
+/** The term of a group that has been the top includes the swarm's generation. */
+function term(value) {
+  const generation = Math.floor(value / 1e9);
+  return (generation > 0 ? `generation ${number(generation)}, ` : '') + 'term ' + number(value % 1e9);
 }
