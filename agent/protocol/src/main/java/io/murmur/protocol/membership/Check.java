@@ -24,6 +24,8 @@ sealed class Check permits Suspicion {
     final long source;
 
     final long startNanos;
+    /** The claim that the pings carry, to which the member responds with its own. */
+    Member carried;
     /** The earliest time of the next probe. */
     long probeNanos;
 
@@ -39,6 +41,7 @@ sealed class Check permits Suspicion {
     Check(Kind kind, Member claim, long sender, long source, long startNanos) {
         this.kind = kind;
         this.claim = claim;
+        this.carried = claim;
         this.sender = sender;
         this.source = source;
         this.startNanos = startNanos;

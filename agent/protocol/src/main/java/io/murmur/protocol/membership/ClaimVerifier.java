@@ -58,6 +58,9 @@ final class ClaimVerifier {
     /** Handles a claim that needs verification. An accusation never moves or renames a member. */
     void verify(Member claimed, Member current, long source, long sender) {
         boolean leaps = leaps(claimed, current);
+        if (leaps && claimed.status() == Status.SUSPECT) {
+            return; // if it is true, a dead claim follows
+        }
         Member accused = current.with((leaps ? current : claimed).incarnation(), claimed.status());
         if (claimed.status().live() && (leaps || moves(claimed, current))) {
             if (!claimed.address().equals(local.self().address())) {
@@ -90,8 +93,22 @@ final class ClaimVerifier {
         Check check = new Check(kind, claim, sender, source, local.nowNanos());
         if (!credibility.ignores(sender) && checks.accepts(check)) {
             check.probeNanos += kind == Kind.PRESENCE ? random(presenceWindowNanos()) : 0;
+            Member current = local.roster().find(claim.id());
+            check.carried = current == null || deservesRefutation(check, current) ? claim : current;
             checks.add(check);
         }
+    }
+
+    /**
+     * Returns whether the ping carries the claim. A refutation corrects the honest members that hold the claim, but all
+     * must gossip it, so a probable lie gets none. An honest accuser's own suspicion always does.
+     */
+    private boolean deservesRefutation(Check check, Member current) {
+        if (check.kind == Kind.PRESENCE) {
+            return moves(check.claim, current);
+        }
+        boolean ownSuspicion = check.claim.status() == Status.SUSPECT && check.source == check.sender;
+        return ownSuspicion ? !credibility.distrusts(check.sender) : !credibility.doubts(check.sender);
     }
 
     /** Returns the time in which a member can respond to a ping from every other with half of its budget. */
@@ -121,7 +138,7 @@ final class ClaimVerifier {
                 if (!check.claim.address().equals(own.address())) {
                     strike(check, Refusal.ADDRESS);
                 }
-            } else if (check.kind != Kind.SUSPICION && own.status() == Status.ALIVE && own.overrides(check.claim)) {
+            } else if (check.kind != Kind.SUSPICION && own.status() == Status.ALIVE) {
                 checks.remove(check);
                 credibility.onRefutation();
                 strike(check, Refusal.ACCUSATION);

@@ -70,7 +70,11 @@ final class Credibility {
 
     /** Returns whether a suspicion from this sender needs a probe before it is accepted. */
     boolean doubts(long sender) {
-        return isDoubtful() || strikes(sender) > STRIKES_TOLERATED;
+        return isDoubtful() || distrusts(sender);
+    }
+
+    boolean distrusts(long sender) {
+        return strikes(sender) > STRIKES_TOLERATED;
     }
 
     /** Draws whether to ignore a claim. Each strike above those tolerated halves the chance that it is checked. */

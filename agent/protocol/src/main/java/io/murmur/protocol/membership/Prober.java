@@ -230,7 +230,7 @@ public final class Prober {
         DatagramWriter datagram = local.open(to);
         datagram.write(new Message.Ping(probe.sequence, probe.target.id()));
         if (probe.check != null) {
-            datagram.update(probe.target, local.id());
+            datagram.update(probe.check.carried, local.id());
         } else if (current != null && current.status() == Status.SUSPECT) {
             datagram.update(current, local.id());
         }

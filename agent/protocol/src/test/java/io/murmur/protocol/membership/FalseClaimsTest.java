@@ -181,18 +181,19 @@ class FalseClaimsTest {
 
     @Test
     void aLiarIsCheckedLessOftenUntilItsStrikesExpire() {
-        assertTrue(liesChecked(500) < 20);
+        assertTrue(liesChecked(500) < 25);
+        assertEquals(4, self(VICTIM).incarnation(), "only the first lies are refuted");
         swarm.run(30 * SECOND);
-        assertEquals(3, liesChecked(3));
+        assertTrue(liesChecked(3) >= 3);
     }
 
     private long liesChecked(int lies) {
-        long before = self(VICTIM).incarnation();
+        swarm.history().clear();
         for (int i = 0; i < lies; i++) {
             lie(0, new Message.Update(self(VICTIM).with(Status.DEAD), LIAR_ID));
             swarm.run(5 * MILLI);
         }
-        return self(VICTIM).incarnation() - before;
+        return swarm.history().count(Event.ProbeCompleted.class, probe -> probe.target() == TARGET.id());
     }
 
     /** The victim's link to agent 0 is cut, and the liar sends nacks in place of the relays. */
