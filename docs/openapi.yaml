@@ -4141,6 +4141,9 @@ components:
           items:
             $ref: "#/components/schemas/Trouble"
           description: the agent's current health problems
+        provenSenders:
+          type: boolean
+          description: "whether it accepts only datagrams that prove their sender: `security.envelopeMin` is 3"
     Instance:
       description: One instance of a service.
       type: object

@@ -22,6 +22,7 @@ public final class HealthDocuments {
      * @param swarmRoot the hash of the state that the whole swarm shares
      * @param status {@code ok}, or {@code degraded} while there is any trouble
      * @param troubles the agent's current health problems
+     * @param provenSenders whether it accepts only datagrams that prove their sender: {@code security.envelopeMin} is 3
      */
     public record HealthDocument(
             boolean live,
@@ -32,7 +33,8 @@ public final class HealthDocuments {
             String root,
             String swarmRoot,
             String status,
-            List<TroubleDocument> troubles) {}
+            List<TroubleDocument> troubles,
+            @Nullable Boolean provenSenders) {}
 
     /**
      * A health problem of the agent.

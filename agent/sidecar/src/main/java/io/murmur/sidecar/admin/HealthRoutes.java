@@ -9,6 +9,7 @@ import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.security.Envelope;
 import java.util.List;
 
 /** The health routes. Operators get exact state hashes; probes get a prompt response. */
@@ -64,7 +65,8 @@ public final class HealthRoutes {
                 hashes.whole(),
                 hashes.swarm(),
                 troubles.isEmpty() ? "ok" : "degraded",
-                troubles);
+                troubles,
+                node.config().security().envelopeMin() == Envelope.PAIRED);
         return ApiResponse.json((liveness ? live : ready) ? 200 : 503, document);
     }
 }

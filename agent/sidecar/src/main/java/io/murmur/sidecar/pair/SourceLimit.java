@@ -5,16 +5,18 @@ import io.murmur.sidecar.security.LruMap;
 import java.util.Map;
 
 /**
- * A rate limit for each address and for all together, by the generic cell rate algorithm. An address over its own limit
- * uses none of the common allowance.
+ * Rate limits for each address, each machine and all together, by the generic cell rate algorithm. A machine gets half
+ * of the common rate, and a source over its own limit uses none of it.
  */
 final class SourceLimit {
     /** A forgotten address starts afresh, and only the common limit holds it back. */
     private static final int SOURCES_MAX = 1_024;
 
     private final Rate each;
+    private final Rate half;
     private final Rate all;
-    private final Map<Address, Long> dueNanos = new LruMap<>(SOURCES_MAX);
+    private final Map<Address, Long> addressDueNanos = new LruMap<>(SOURCES_MAX);
+    private final Map<Address, Long> machineDueNanos = new LruMap<>(SOURCES_MAX);
     private long allDueNanos = Long.MIN_VALUE;
 
     /** A sustained rate, and the number of permits that an idle limit grants at once. */
@@ -34,15 +36,22 @@ final class SourceLimit {
 
     SourceLimit(Rate each, Rate all) {
         this.each = each;
+        this.half = new Rate(Math.ceilDiv(all.perSecond, 2), Math.ceilDiv(all.burst, 2));
         this.all = all;
     }
 
     boolean tryAcquire(Address source, long nowNanos) {
-        long due = dueNanos.getOrDefault(source, Long.MIN_VALUE);
-        if (!each.permits(due, nowNanos) || !all.permits(allDueNanos, nowNanos)) {
+        // a machine often has a whole IPv6 /64
+        Address machine = new Address(source.high(), source.high() == 0 ? source.low() : 0, 0);
+        long addressDue = addressDueNanos.getOrDefault(source, Long.MIN_VALUE);
+        long machineDue = machineDueNanos.getOrDefault(machine, Long.MIN_VALUE);
+        if (!each.permits(addressDue, nowNanos)
+                || !half.permits(machineDue, nowNanos)
+                || !all.permits(allDueNanos, nowNanos)) {
             return false;
         }
-        dueNanos.put(source, each.next(due, nowNanos));
+        addressDueNanos.put(source, each.next(addressDue, nowNanos));
+        machineDueNanos.put(machine, half.next(machineDue, nowNanos));
         allDueNanos = all.next(allDueNanos, nowNanos);
         return true;
     }

@@ -84,9 +84,9 @@ public final class Envelope {
         this.keys = keyring.keys();
         this.swarmTag = keyring.swarmTag();
         this.one = new VersionOne(keyring.swarm().getBytes(StandardCharsets.UTF_8), settings.sendersMax, random);
-        this.two = new VersionTwo("murmur envelope 2 ", keyring, settings.sendersMax, random);
+        this.two = new VersionTwo(VersionTwo.Use.DATAGRAMS, keyring, settings.sendersMax, random);
         this.three = new VersionThree(keyring);
-        this.hostMessages = new VersionTwo("murmur host message 3 ", keyring, settings.sendersMax, random);
+        this.hostMessages = new VersionTwo(VersionTwo.Use.HOST_MESSAGES, keyring, settings.sendersMax, random);
         this.sealedBytesMax = settings.sealedBytesMax;
         this.plain = new byte[settings.sealedBytesMax];
         this.wallMillis = wallMillis;

@@ -33,7 +33,7 @@ final class VersionTwo {
     /** The number of cached ciphers, a power of two. Reinitialising a cipher is cheaper when its key is unchanged. */
     private static final int CIPHERS = 512;
 
-    private final String use;
+    private final Use use;
     private final SecureRandom random;
     private final IdentityHashMap<Keyring.Key, SessionKeys> derivations = new IdentityHashMap<>();
     private final Map<Sender, Session> sessions;
@@ -41,6 +41,24 @@ final class VersionTwo {
     private final @Nullable Cipher[] decryptors = new Cipher[CIPHERS];
     private final byte[] nonce = new byte[Gcm.NONCE_BYTES];
     private final IdentityHashMap<Keyring.Key, OwnSession> own = new IdentityHashMap<>();
+
+    /** What is encrypted. Each use has its own keys, so that a changed version byte is detected. */
+    enum Use {
+        DATAGRAMS("murmur envelope 2 ", Gcm.COUNTER_MAX),
+        /**
+         * Each has a session of its own. A holder of the swarm's key that knew a lasting salt could send its highest
+         * counter, and so make all further greetings of that agent look like replays.
+         */
+        HOST_MESSAGES("murmur host message 3 ", 0);
+
+        private final String label;
+        private final long counterMax;
+
+        Use(String label, long counterMax) {
+            this.label = label;
+            this.counterMax = counterMax;
+        }
+    }
 
     private record Sender(int key, long saltHigh, long saltLow) {}
 
@@ -53,8 +71,7 @@ final class VersionTwo {
         private long counter = Gcm.COUNTER_MAX + 1;
     }
 
-    /** Creates a cipher whose keys are specific to {@code use}, so that a changed version byte is detected. */
-    VersionTwo(String use, Keyring keyring, int sendersMax, SecureRandom random) {
+    VersionTwo(Use use, Keyring keyring, int sendersMax, SecureRandom random) {
         this.use = use;
         this.sessions = new LruMap<>(sendersMax);
         this.random = random;
@@ -64,7 +81,7 @@ final class VersionTwo {
     /** Switches to another keyring, and starts a new session under each of its keys. */
     final void keyring(Keyring keyring) {
         derivations.clear();
-        keyring.keys().forEach(key -> derivations.put(key, new SessionKeys(use, key.secret(), keyring.swarm())));
+        keyring.keys().forEach(key -> derivations.put(key, new SessionKeys(use.label, key.secret(), keyring.swarm())));
         own.clear();
         keyring.keys().forEach(key -> own.put(key, new OwnSession()));
     }
@@ -73,7 +90,7 @@ final class VersionTwo {
     int seal(Keyring.Key key, byte[] bytes, int offset, int length, byte[] into) throws GeneralSecurityException {
         OwnSession session = Objects.requireNonNull(own.get(key));
         SecretKeySpec sessionKey = session.key;
-        if (session.counter > Gcm.COUNTER_MAX || sessionKey == null) {
+        if (session.counter > use.counterMax || sessionKey == null) {
             random.nextBytes(session.salt);
             sessionKey = derivation(key).derive(session.salt, 0);
             session.key = sessionKey;

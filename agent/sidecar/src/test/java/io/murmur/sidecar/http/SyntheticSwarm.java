@@ -134,7 +134,7 @@ final class SyntheticSwarm implements AutoCloseable {
     }
 
     private HealthDocument health() {
-        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of());
+        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true);
     }
 
     /** Starts generating changes at this rate. */

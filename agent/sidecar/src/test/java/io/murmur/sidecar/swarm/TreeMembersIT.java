@@ -310,8 +310,8 @@ class TreeMembersIT {
     void anyAgentForgetsADeadMemberOfAnotherGroup() throws Exception {
         String groups = " in " + SWARM.groups().size() + " groups";
         assertEquals(
-                "all is well: agent-0 is in a swarm of 10" + groups + "\n",
-                CommandRun.at(asker(), "doctor").expect(0));
+                "all is well: agent-0 is in a swarm of 10" + groups,
+                CommandRun.at(asker(), "doctor").expect(0).lines().findFirst().orElseThrow());
         List<Sidecar> group = farGroup();
         Sidecar victim = group.stream()
                 .filter(agent ->

@@ -94,7 +94,7 @@ public final class DoctorCommand extends ApiCommand {
             throw new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent; check --api");
         }
         VersionDocument agent = Json.read(client.get("/v1/version"), VersionDocument.class);
-        SwarmCheck swarm = SwarmCheck.of(client, agent);
+        SwarmCheck swarm = SwarmCheck.of(client, agent, health);
         String problem = lifecycleFinding(health, agent);
         if (health.troubles() != null) {
             health.troubles().stream()

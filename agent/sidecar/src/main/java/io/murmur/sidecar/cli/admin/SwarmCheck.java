@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -15,15 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The part of {@code murmur doctor} that examines the swarm of a running agent. */
-record SwarmCheck(VersionDocument agent, SwarmDocument swarm) {
-    static SwarmCheck of(Client client, VersionDocument agent) {
+record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument swarm) {
+    static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
         try {
-            return new SwarmCheck(agent, Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class));
+            return new SwarmCheck(
+                    agent, health, Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class));
         } catch (Failure failure) {
             if (!failure.is("not-found")) {
                 throw failure;
             }
-            return new SwarmCheck(agent, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)));
+            return new SwarmCheck(agent, health, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)));
         }
     }
 
@@ -96,10 +98,14 @@ record SwarmCheck(VersionDocument agent, SwarmDocument swarm) {
                 + (swarm.dead() == 0 ? "" : "; " + swarm.dead() + " dead, see `murmur members`");
     }
 
-    /** Returns one line for each thing that the swarm waits for. These are not problems. */
+    /** Returns one line for each thing that the swarm waits for or could improve. These are not problems. */
     List<String> notes() {
         List<String> notes = new ArrayList<>(isTransient() ? List.of(partial()) : List.of());
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
+        if (Boolean.FALSE.equals(health.provenSenders())) {
+            notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3"
+                    + " once all agents run release 0.3 or later");
+        }
         return notes;
     }
 
