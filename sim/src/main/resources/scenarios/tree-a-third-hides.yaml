@@ -9,7 +9,7 @@ timing: lockstep
 roundsMax: 100
 workload: {from: 0, perRound: 1}
 faults:
-  - {kind: lie, from: 0, share: 0.333333, behaviour: hiding}
+  - {kind: lie, from: 0, share: 0.3333334, behaviour: hiding}
 expectations:
   noLiveDeclaredDead: true
   heldWithinRounds: 20

@@ -1,6 +1,7 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -62,6 +63,33 @@ class LikeRealTest {
         Path config = Files.writeString(directory.resolve("murmur.yaml"), "gossip: {fanout: 3}");
         assertEquals(0, run("--like", config.toString(), "--agents", "2"), out::toString);
         assertTrue(out.toString().matches("(?s).*write reaches all agents +\\d.*"), out::toString);
+    }
+
+    @Test
+    void aSmallCacheOfPairKeysCostsGreetings() throws IOException {
+        double plain =
+                swarm("gossip: {fanout: 3}").path("datagramsPerSecond").path(0).asDouble();
+        double greeting = swarm("security: {envelopeMin: 3, sendersMax: 2}")
+                .path("datagramsPerSecond")
+                .path(0)
+                .asDouble();
+
+        assertTrue(greeting > 1.2 * plain, plain + " and " + greeting + " datagrams per second");
+        assertFalse(out.toString().contains("Ignored settings (no effect on the simulation): security"), out::toString);
+    }
+
+    @Test
+    void aSweepVariesTheShareOfLiars() throws IOException {
+        Path csv = directory.resolve("out.csv");
+        assertEquals(
+                0,
+                run(("--agents 200 --sweep liars=0,0.5 --sweep behaviour=silent --runs 2 --csv " + csv).split(" ")),
+                out::toString);
+        List<Double> rounds = Files.readAllLines(csv).stream()
+                .skip(1)
+                .map(row -> Double.valueOf(row.split(",", -1)[4]))
+                .toList();
+        assertTrue(rounds.get(0) < rounds.get(1), rounds::toString);
     }
 
     @Test

@@ -170,6 +170,18 @@ class MainTest {
     }
 
     @Test
+    void aRunWithLiarsIsReplayedFromItsResult(@TempDir Path directory) {
+        String file = directory.resolve("liars.json").toString();
+        assertEquals(
+                0,
+                run("--agents", "20", "--liars", "0.25", "--behaviour", "silent", "--pair-keys", "--json", file),
+                out::toString);
+        assertTrue(
+                out.toString().matches("(?s).*from round 0 +5 members lied: silent +until the end.*"), out::toString);
+        assertEquals(0, run("replay", "--of", file, "--agents", "0", "--rounds", "0"), out::toString);
+    }
+
+    @Test
     void aUsageErrorIsOneLineAndAHint() {
         assertEquals(2, run("--agents", "many"));
         assertEquals(2, out.toString().lines().count(), out::toString);
@@ -181,6 +193,13 @@ class MainTest {
                 "--model rumor --timing network",
                 "--model rumor --chaos 0.1",
                 "--model rumor --shrink small.yaml",
+                "--liars 1",
+                "--liars -0.1",
+                "--behaviour honest",
+                "--model rumor --liars 0.1",
+                "--model rumor --pair-keys",
+                "--agents 10 --sweep pair-keys=maybe",
+                "--agents 10 --sweep liars=2",
                 "--chaos 0",
                 "--chaos 1.5",
                 "--shrink no/such/folder/small.yaml",

@@ -59,7 +59,7 @@ public final class ConvergenceChecker implements Checker {
 
     /**
      * Returns the number of live agents whose root differs from the first live agent's. Entries of scope group need
-     * only match those of the first agent in the same group.
+     * only match those of the first agent in the same group. So does the watermark if liars may have raised it.
      */
     public static int disagreeing(ObservedSwarm view) {
         State first = null;
@@ -70,7 +70,7 @@ public final class ConvergenceChecker implements Checker {
             State state = view.running(agent) ? view.state(agent) : null;
             first = first == null ? state : first;
             if (state != null && first != null) {
-                boolean grouped = state.size(Scope.GROUP) > 0 || first.size(Scope.GROUP) > 0;
+                boolean grouped = state.size(Scope.GROUP) > 0 || first.size(Scope.GROUP) > 0 || !view.allHonest();
                 State peer = grouped ? firstByGroup.computeIfAbsent(view.group(agent), _ -> state) : first;
                 boolean agrees = state.equals(peer)
                         && (!grouped || state.root(Scope.SWARM, hasher).equals(first.root(Scope.SWARM, hasher)));

@@ -53,6 +53,11 @@ public interface ObservedSwarm {
         return 0;
     }
 
+    /** Returns false if some members are not honest. Their state and traffic are hidden from checkers. */
+    default boolean allHonest() {
+        return true;
+    }
+
     /** Returns the groups and units for which an agent may currently act as leader. */
     List<Long> led(int agent);
 

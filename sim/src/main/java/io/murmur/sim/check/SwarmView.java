@@ -85,6 +85,11 @@ public record SwarmView(Swarm swarm, LongSupplier disturbed) implements Observed
     }
 
     @Override
+    public boolean allHonest() {
+        return swarm.allHonest();
+    }
+
+    @Override
     public List<Long> led(int agent) {
         Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
         return seen != null && seen.extension() instanceof Hierarchy hierarchy

@@ -203,6 +203,10 @@ public final class Swarm implements AutoCloseable {
         return !dishonest.get(index);
     }
 
+    public boolean allHonest() {
+        return dishonest.isEmpty();
+    }
+
     /** Fills or frees an agent's disk. Nothing is persisted while it is full. */
     public void setDiskFull(int index, boolean full) {
         Agent agent = agent(index);

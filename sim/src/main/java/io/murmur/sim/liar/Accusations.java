@@ -14,7 +14,7 @@ import java.util.List;
 final class Accusations {
     private static final int RECEIVERS = 8;
     private static final int CLAIMS_PER_DATAGRAM = 20;
-    private static final int KINDS = 8;
+    private static final int KINDS = 9;
     /** The rounds for which colluding liars accuse the same member; longer than a suspicion lasts. */
     private static final int JOINT_ROUNDS = 40;
 
@@ -59,6 +59,7 @@ final class Accusations {
                         accused.with(distant, Status.SUSPECT), turn.liar().id());
             case 5 -> new Message.Known(accused.with(next, turn.oneIn(2) ? Status.DEAD : Status.LEFT));
             case 6 -> new Message.Update(accused.with(next, Status.ALIVE).at(elsewhere), accused.id());
+            case 7 -> new Message.Update(accused.with(turn.oneIn(2) ? next : distant, Status.ALIVE), accused.id());
             default -> new Message.Update(accused.with(next, Status.SUSPECT).at(elsewhere), witness.id());
         };
     }

@@ -3,7 +3,6 @@ package io.murmur.sim.liar;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.wire.Message;
 import io.murmur.sim.engine.Interceptor;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
@@ -116,12 +115,11 @@ public final class Adversary {
         if (behaviour.includes(Behaviour.INVENTING)) {
             Accusations.invent(turn);
         }
-        Message.Extension overheard = liar.overheard();
+        if (behaviour.includes(Behaviour.REPLAYING)) {
+            liar.overheard().forEach(message -> Impersonations.replay(turn, message));
+        }
         if (behaviour.includes(Behaviour.FORGING)) {
             Impersonations.forgeEntries(turn);
-            if (overheard != null) {
-                Impersonations.replay(turn, overheard);
-            }
         }
     }
 }

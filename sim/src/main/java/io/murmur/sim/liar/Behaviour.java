@@ -20,7 +20,9 @@ public enum Behaviour {
     USURPING,
     /** Announces members that do not exist. */
     INVENTING,
-    /** Forges entries and replays responses; also impersonates, usurps and invents. */
+    /** Sends altered copies of requests and responses, such as those of gathers and lookups, to other agents. */
+    REPLAYING,
+    /** Forges entries; also impersonates, usurps, invents and replays. */
     FORGING,
     /** Everything but {@link #TAMPERING} and {@link #SILENT}, which the others exceed. */
     ALL;
@@ -29,7 +31,12 @@ public enum Behaviour {
     boolean includes(Behaviour other) {
         return switch (this) {
             case ALL -> other != TAMPERING && other != SILENT;
-            case FORGING -> other == this || other == IMPERSONATING || other == USURPING || other == INVENTING;
+            case FORGING ->
+                other == this
+                        || other == IMPERSONATING
+                        || other == USURPING
+                        || other == INVENTING
+                        || other == REPLAYING;
             default -> other == this;
         };
     }

@@ -41,6 +41,15 @@ record FalseWatermark(GossipSettings settings) {
         return Math.max(1, settings.tombstoneNanos() / STEPS);
     }
 
+    /** Returns the root that a state would have after adopting a watermark. */
+    static Hash rootOf(State state, long watermark, Scope reach) {
+        Hasher hasher = Scratch.get().hasher();
+        State collected = state.collect(watermark);
+        return reach == Scope.GROUP
+                ? hasher.root(collected.trie().hash(hasher), watermark)
+                : collected.root(reach, hasher);
+    }
+
     static Hash rootOfNothing(long watermark) {
         Hasher hasher = Scratch.get().hasher();
         return hasher.root(Trie.<Entry>empty().hash(hasher), watermark);
@@ -64,18 +73,14 @@ record FalseWatermark(GossipSettings settings) {
     /** Urges agents, within their group and from outside, to discard their old entries or to adopt the watermark. */
     void spread(Turn turn) {
         long claimed = at(turn.nowNanos());
-        Hasher hasher = Scratch.get().hasher();
         for (Agent victim : turn.victims(VICTIMS)) {
             Scope reach = turn.oneIn(4) && Turn.groupOf(victim) != 0 ? Scope.SWARM : Scope.GROUP;
             long group = reach == Scope.GROUP ? Turn.groupOf(victim) : ~Turn.groupOf(victim);
             DatagramWriter datagram = turn.open(turn.liar().id(), group).reach(reach);
-            State held = victim.state();
             if (turn.oneIn(2)) {
                 datagram.state(claimed, rootOfNothing(claimed)).write(nothingBelow(0, 0));
             } else { // the victim's own entries under the false watermark
-                Hash root = reach == Scope.GROUP
-                        ? hasher.root(held.trie().hash(hasher), claimed)
-                        : held.root(reach, hasher);
+                Hash root = rootOf(victim.state(), claimed, reach);
                 datagram.state(claimed, root).write(nothingBelow(DatagramLayout.DEPTH_MAX, Long.MIN_VALUE));
                 datagram.digest(turn.random().nextInt(Integer.MAX_VALUE));
             }

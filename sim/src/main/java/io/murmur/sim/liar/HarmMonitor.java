@@ -1,6 +1,7 @@
 package io.murmur.sim.liar;
 
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.roster.Member;
@@ -41,8 +42,16 @@ public final class HarmMonitor implements EventSink.Factory {
         }
     }
 
-    /** A conclusion about the agent with this id. */
-    private record Harm(Kind kind, long subject) {}
+    /**
+     * A conclusion about the agent with this id.
+     *
+     * @param group the group that it is said to have left, otherwise 0
+     */
+    private record Harm(Kind kind, long subject, long group) {
+        Harm(Kind kind, long subject) {
+            this(kind, subject, 0);
+        }
+    }
 
     /** When and where a conclusion was first drawn, and how often. */
     private record Occurrences(long nanos, int agent, long count) {
@@ -59,7 +68,7 @@ public final class HarmMonitor implements EventSink.Factory {
 
         @Override
         public void observe(int agent, long nowNanos, Event event) {
-            Harm harm = swarm == null ? null : harm(swarm.population(), agent, event);
+            Harm harm = swarm == null ? null : harm(swarm, agent, event);
             if (harm != null && swarm != null && swarm.honest(agent)) {
                 harms.merge(harm, new Occurrences(nowNanos, agent, 1), Occurrences::plus);
             }
@@ -86,8 +95,12 @@ public final class HarmMonitor implements EventSink.Factory {
         return sink;
     }
 
-    private static @Nullable Harm harm(Population population, int agent, Event event) {
+    private static @Nullable Harm harm(Swarm swarm, int agent, Event event) {
+        Population population = swarm.population();
         return switch (event) {
+            case Event.MemberChanged changed
+            when changed.member().status() == Status.LEFT ->
+                new Harm(Kind.LEFT, changed.member().id(), groupOf(swarm, agent));
             case Event.MemberChanged changed -> harm(population, changed.member());
             case Event.DuplicateDetected duplicate
             when duplicate.silent() -> new Harm(Kind.SILENCED, population.id(agent));
@@ -97,12 +110,17 @@ public final class HarmMonitor implements EventSink.Factory {
     }
 
     private static @Nullable Harm harm(Population population, Member member) {
-        if (!member.status().live()) {
-            return new Harm(member.status() == Status.DEAD ? Kind.DEAD : Kind.LEFT, member.id());
+        if (member.status() == Status.DEAD) {
+            return new Harm(Kind.DEAD, member.id());
         }
         return population.id(Population.indexOf(member.address())) == member.id()
                 ? null
                 : new Harm(Kind.MOVED, member.id());
+    }
+
+    private static long groupOf(Swarm swarm, int index) {
+        Agent agent = swarm.agent(index);
+        return agent == null ? 0 : Turn.groupOf(agent);
     }
 
     /**
@@ -140,7 +158,8 @@ public final class HarmMonitor implements EventSink.Factory {
         Occurrences total = null;
         int subject = -1;
         for (int index = 0; index < swarm.capacity(); index++) {
-            Occurrences seen = harms.get(new Harm(kind, swarm.population().id(index)));
+            Occurrences seen = harms.get(
+                    new Harm(kind, swarm.population().id(index), kind == Kind.LEFT ? groupOf(swarm, index) : 0));
             if (seen != null && swarm.honest(index) && applies.test(index)) {
                 total = total == null ? seen : total.plus(seen);
                 subject = total.nanos == seen.nanos && total.agent == seen.agent ? index : subject;

@@ -7,11 +7,13 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import io.murmur.sim.engine.Interceptor;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Datagrams and entries in the name of other agents. */
@@ -36,14 +38,22 @@ final class Impersonations {
         }
     }
 
-    /** Responds to a ping that is meant for another agent: as that agent, and as the sender's older duplicate. */
+    /**
+     * Responds to a ping that is meant for another agent: as that agent, and as the sender's older duplicate. Also
+     * returns the datagram with an earlier start time, so that the sender may sign a response to its own challenge.
+     */
     static void respond(Interceptor.Port port, Address to, DatagramReader request, Message.Ping ping) {
-        if (ping.sequence() == 0) {
-            return; // a duplicate's response
+        if (ping.target() == OLDEST) {
+            return; // from an accomplice
         }
-        Message ack = new Message.Ack(ping.sequence());
-        respond(port, to, request, ping.target(), List.of(ack));
-        respond(port, to, request, request.sender(), List.of(ack, new Message.Ping(0, OLDEST)));
+        List<Message> reflected = new ArrayList<>(request.messages());
+        reflected.replaceAll(message -> message.equals(ping) ? new Message.Ping(ping.sequence(), OLDEST) : message);
+        respond(port, to, request, request.sender(), reflected);
+        if (ping.sequence() != 0) { // 0 in a duplicate's response
+            Message ack = new Message.Ack(ping.sequence());
+            respond(port, to, request, ping.target(), List.of(ack));
+            respond(port, to, request, request.sender(), List.of(ack, new Message.Ping(0, OLDEST)));
+        }
     }
 
     private static void respond(
@@ -69,10 +79,16 @@ final class Impersonations {
         }
     }
 
-    /** Sends a message that was meant for one agent to others. */
+    /** Sends a message that was meant for one agent to others, half of the time with a bit flipped. */
     static void replay(Turn turn, Message.Extension overheard) {
         List<Agent> victims = turn.victims(VICTIMS);
-        victims.forEach(
-                victim -> turn.send(victim, turn.sender(turn.anyOf(victims).id()), List.of(overheard)));
+        for (Agent victim : victims) {
+            byte[] body = overheard.body().toArray();
+            if (turn.oneIn(2)) {
+                body[turn.random().nextInt(body.length)] ^=
+                        (byte) (1 << turn.random().nextInt(Byte.SIZE));
+            }
+            turn.send(victim, turn.sender(turn.anyOf(victims).id()), List.of(new Message.Extension(Bytes.of(body))));
+        }
     }
 }

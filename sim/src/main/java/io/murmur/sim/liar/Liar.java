@@ -11,17 +11,21 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import io.murmur.sim.engine.Interceptor;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Alters and withholds the datagrams of one Byzantine agent, and responds to some that it receives. */
 final class Liar implements Interceptor {
+    private static final int OVERHEARD_MAX = 4;
+
     private final Behaviour behaviour;
     private final FalseWatermark watermark;
     /** The state when the lies began. Its root does not reveal later updates to the peers that lack them. */
     private final State frozen;
 
     private @Nullable Request request;
-    private Message.@Nullable Extension overheard;
+    private List<Message.Extension> overheard = List.of();
 
     /** The datagram that the agent received last. */
     private record Request(Address from, long atNanos, Hash root, boolean pings) {}
@@ -32,8 +36,8 @@ final class Liar implements Interceptor {
         this.frozen = frozen;
     }
 
-    /** Returns the agent's last message about gathers, lookups, values or the top, or null. */
-    Message.@Nullable Extension overheard() {
+    /** Returns the agent's last messages about gathers, lookups, values and the top. */
+    List<Message.Extension> overheard() {
         return overheard;
     }
 
@@ -48,7 +52,7 @@ final class Liar implements Interceptor {
             overhear(message);
             if (message instanceof Message.Ping ping) {
                 pings = true;
-                if (ping.target() != port.agent().id() && behaviour != Behaviour.HIDING) {
+                if (ping.target() != port.agent().id()) {
                     Impersonations.respond(port, from, datagram, ping);
                 }
             }
@@ -57,8 +61,12 @@ final class Liar implements Interceptor {
     }
 
     private void overhear(Message message) {
-        if (message instanceof Message.Extension extension && extension.body().first() >= Family.GATHER) {
-            overheard = extension;
+        if (message instanceof Message.Extension extension
+                && extension.body().first() >= Family.GATHER
+                && behaviour.includes(Behaviour.REPLAYING)) {
+            overheard = Stream.concat(Stream.of(extension), overheard.stream())
+                    .limit(OVERHEARD_MAX)
+                    .toList();
         }
     }
 
@@ -78,7 +86,13 @@ final class Liar implements Interceptor {
                 .reach(datagram.reach());
         if (colludes) {
             long claimed = watermark.at(port.nowNanos());
-            altered.state(claimed, FalseWatermark.rootOfNothing(claimed));
+            boolean matches =
+                    port.sequence() % 2 == 0; // a match urges the peer to adopt it, a difference to discard entries
+            altered.state(
+                    claimed,
+                    matches
+                            ? FalseWatermark.rootOf(port.agent().state(), claimed, datagram.reach())
+                            : FalseWatermark.rootOfNothing(claimed));
         } else if (behaviour.includes(Behaviour.HIDING)) {
             altered.state(
                     datagram.watermark(),

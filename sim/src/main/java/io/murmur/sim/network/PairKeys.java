@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PairKeys {
     /** The sizes of hello, response and confirm. Like all sizes here they exclude the envelope; there is no passport. */
-    private static final List<Integer> GREETING_BYTES = List.of(41, 114, 130);
+    private static final List<Integer> GREETING_BYTES = List.of(41, 113, 129);
     /** The agents of a level-1 unit, any of which may contact a group's nodes. */
     private static final int UNIT_AGENTS = 10_000;
 

@@ -41,6 +41,9 @@ public final class ScenarioReader {
             "agents-by-themselves",
             "region-lost",
             "lying-members",
+            "one-liar",
+            "a-third-hides",
+            "a-third-colludes",
             "tree-calm",
             "tree-lossy-5",
             "tree-leaders-crash",
@@ -63,7 +66,11 @@ public final class ScenarioReader {
             "tree-gathers",
             "tree-gathers-troubled",
             "tree-keys",
-            "tree-lookups");
+            "tree-lookups",
+            "tree-a-third-hides",
+            "tree-leaders-hide",
+            "tree-a-third-colludes",
+            "tree-gathers-replayed");
 
     private ScenarioReader() {}
 

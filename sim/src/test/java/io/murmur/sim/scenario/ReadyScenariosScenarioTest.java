@@ -21,8 +21,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs each ready scenario with its own seed. The campaign runs more seeds, including those that once failed. */
 @Tag("slow")
 class ReadyScenariosScenarioTest {
-    /** These take a third of the total time, so only the campaign runs them. */
-    private static final List<String> LONG = List.of("tree-labelled-regions", "tree-distant-regions", "tree-halves");
+    /** These take too long, so only the campaign runs them. */
+    private static final List<String> LONG = List.of(
+            "tree-labelled-regions",
+            "tree-distant-regions",
+            "tree-halves",
+            "one-liar",
+            "a-third-colludes",
+            "tree-one-liar",
+            "tree-a-third-colludes");
 
     static List<String> ready() {
         return ScenarioReader.READY.stream()

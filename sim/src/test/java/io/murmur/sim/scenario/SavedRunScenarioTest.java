@@ -34,6 +34,7 @@ class SavedRunScenarioTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "a-third-hides",
                 "clock-skew",
                 "delete-while-parted",
                 "full-disks",
