@@ -3505,6 +3505,101 @@ paths:
                 $ref: "#/components/schemas/Health"
         default:
           $ref: "#/components/responses/Problem"
+  /v1/join-tokens:
+    post:
+      operationId: postJoin-tokens
+      summary: "Creates a join token, which new agents exchange for passports at this agent."
+      parameters:
+        - name: uses
+          in: query
+          required: false
+          description: How many agents the token may enrol.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 100000
+            default: 1
+        - name: ttl
+          in: query
+          required: false
+          description: "How long the token is valid, from `1s` to `365d`."
+          schema:
+            type: string
+            default: 1d
+        - name: address
+          in: query
+          required: false
+          description: "The host and gossip port at which new agents reach this one. By default, its advertised address."
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JoinToken"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-an-issuer`: The agent issues no passports."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+    get:
+      operationId: getJoin-tokens
+      summary: "Lists this agent's join tokens, without their secrets."
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JoinTokens"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-an-issuer`: The agent issues no passports."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/join-tokens/{id}:
+    delete:
+      operationId: deleteJoin-tokensById
+      summary: Deletes a join token. The passports that it was exchanged for stay valid.
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The id of the join token, as listed by `GET /v1/join-tokens`."
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JoinToken"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `not-an-issuer`: The agent issues no passports."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
 components:
   responses:
     Problem:
@@ -4214,6 +4309,44 @@ components:
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: the agents whose instances were searched
+    JoinToken:
+      description: A join token.
+      type: object
+      required:
+        - id
+        - untilMillis
+        - uses
+        - used
+      properties:
+        id:
+          type: string
+          description: identifies the token in lists and logs; not secret
+        untilMillis:
+          type: integer
+          format: int64
+          description: "when it expires, in milliseconds since 1970"
+        uses:
+          type: integer
+          format: int32
+          description: how many agents it may enrol
+        used:
+          type: integer
+          format: int32
+          description: how many agents it has enrolled
+        token:
+          type: string
+          description: "the secret, for `security.joinToken`; only in the response that creates it"
+    JoinTokens:
+      description: The join tokens of one issuer.
+      type: object
+      required:
+        - tokens
+      properties:
+        tokens:
+          type: array
+          items:
+            $ref: "#/components/schemas/JoinToken"
+          description: the first to expire first. Expired ones stay until the next token is created
     KeyHolder:
       description: The keys of one agent.
       type: object

@@ -71,7 +71,7 @@ public final class PassportAdmission implements Admission {
         });
         this.own = security.passport().isEmpty()
                 ? null
-                : new OwnPassport(Path.of(security.passport()), authority, self, troubles, clock);
+                : new OwnPassport(Path.of(security.passport()), authority, self, security.enrols(), troubles, clock);
         if (own != null) {
             var _ = own.poll();
         }

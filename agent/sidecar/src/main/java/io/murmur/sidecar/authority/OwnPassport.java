@@ -36,6 +36,7 @@ public final class OwnPassport {
     private final Path file;
     private final Bytes authority;
     private final Bytes self;
+    private final boolean enrols;
     private final Troubles troubles;
     private final InstantSource clock;
     private final SignatureCheck signatures = new VoteSignatures();
@@ -50,11 +51,13 @@ public final class OwnPassport {
      *
      * @param authority the public key that must have signed the passport
      * @param self the agent's public key
+     * @param enrols whether the agent requests its first passport by itself
      */
-    public OwnPassport(Path file, Bytes authority, Bytes self, Troubles troubles, InstantSource clock) {
+    public OwnPassport(Path file, Bytes authority, Bytes self, boolean enrols, Troubles troubles, InstantSource clock) {
         this.file = file;
         this.authority = authority;
         this.self = self;
+        this.enrols = enrols;
         this.troubles = troubles;
         this.clock = clock;
     }
@@ -139,7 +142,7 @@ public final class OwnPassport {
 
     private void reject(String error, long nowMillis) {
         Passport previous = current(nowMillis);
-        String reason = error + "; run `murmur ca issue` on this agent's request, and install the passport there"
+        String reason = error + "; " + remedy("there")
                 + (previous == null ? "" : ". The previous passport is valid until " + time(previous.untilMillis()));
         String known = troubles.reason(Trouble.PASSPORT);
         troubles.raise(Trouble.PASSPORT, reason);
@@ -147,6 +150,13 @@ public final class OwnPassport {
             // Only the start of a trouble is logged automatically, and this is a new reason.
             LOG.log(Logger.Level.WARNING, reason);
         }
+    }
+
+    private String remedy(String where) {
+        Credential credential = loaded;
+        return (credential == null ? enrols : credential.delegation() != null)
+                ? "the agent is requesting a passport, and reports the trouble `enrolment` if that fails"
+                : "run `murmur ca issue` on this agent's request, and install the passport " + where;
     }
 
     private @Nullable Passport current(long nowMillis) {
@@ -158,9 +168,7 @@ public final class OwnPassport {
             nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();
             LOG.log(
                     Logger.Level.WARNING,
-                    "the agent's passport expires at " + time(passport.untilMillis())
-                            + ": issue a new one with `murmur ca issue`, and use it to replace "
-                            + file);
+                    "the agent's passport expires at " + time(passport.untilMillis()) + ": " + remedy("in " + file));
         }
         return passport;
     }

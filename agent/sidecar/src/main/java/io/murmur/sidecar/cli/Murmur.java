@@ -13,6 +13,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Output;
 import io.murmur.sidecar.cli.base.OutputException;
 import io.murmur.sidecar.cli.base.StandardOutput;
+import io.murmur.sidecar.cli.enrol.InviteCommand;
 import io.murmur.sidecar.cli.event.EventCommand;
 import io.murmur.sidecar.cli.event.QueryCommand;
 import io.murmur.sidecar.cli.kv.BatchCommand;
@@ -120,6 +121,7 @@ public final class Murmur implements Runnable {
             VotersCommand.class,
             EvidenceCommand.class,
             RevokeCommand.class,
+            InviteCommand.class,
             HealthCommand.class,
             PatternsCommand.class,
             ReloadCommand.class,

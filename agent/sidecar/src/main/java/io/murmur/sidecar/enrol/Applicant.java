@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Applicant {
     private static final Logger LOG = System.getLogger(Applicant.class.getName());
-    private static final int POLL_TICKS = 5;
+    private static final int POLL_TICKS = 2;
     private static final int URGENT_RETRY_TICKS_MAX = 15;
     private static final int RETRY_TICKS_MAX = 600;
 
@@ -90,7 +90,6 @@ final class Applicant {
                 finish();
             }
         } catch (IOException e) {
-            waitTicks = Math.max(waitTicks, POLL_TICKS);
             fail(String.valueOf(e.getMessage()));
         }
     }
@@ -131,27 +130,33 @@ final class Applicant {
                     + " over UDP, and have security.delegation and the same security.keys and swarm.id");
         }
         awaited = null;
-        int turn = attempts++;
-        int backoff = Math.min(1 << Math.min(turn, 10), held == null ? URGENT_RETRY_TICKS_MAX : RETRY_TICKS_MAX);
-        waitTicks = backoff + random.nextInt(backoff / 2 + 1);
-        nonce = random.nextLong();
         Credential own = environment.issueOwn();
         if (own != null) {
+            backOff();
             save(own);
         } else if (held == null) {
-            JoinToken token = environment.token();
+            JoinToken token = environment.token(); // without one, look again at the next tick
+            backOff();
             send(resolve(token.issuer()), EnrolmentRequest.of(nonce, key, name, token));
         } else {
-            renew(held, turn);
+            backOff();
+            renew(held);
         }
     }
 
-    private void renew(Credential credential, int turn) throws IOException {
+    /** Starts an attempt, which times out later than the one before. */
+    private void backOff() {
+        int ticks = Math.min(1 << Math.min(attempts++, 10), held == null ? URGENT_RETRY_TICKS_MAX : RETRY_TICKS_MAX);
+        waitTicks = ticks + random.nextInt(ticks / 2 + 1);
+        nonce = random.nextLong();
+    }
+
+    private void renew(Credential credential) throws IOException {
         List<Address> issuers = environment.issuersFor(credential);
         if (issuers.isEmpty()) {
             throw new IOException("the swarm has no issuer with a valid delegation for this agent's principal");
         }
-        send(issuers.get(turn % issuers.size()), EnrolmentRequest.of(nonce, key, name, credential));
+        send(issuers.get((attempts - 1) % issuers.size()), EnrolmentRequest.of(nonce, key, name, credential));
     }
 
     private static Address resolve(HostPort issuer) throws IOException {

@@ -30,6 +30,7 @@ public enum ProblemKind {
     NOT_FOUND(404, "Not found", "The path, entry or member does not exist."),
     FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
     NO_AUTHORITY(404, "Voting is not configured", "`security.authority` is not set."),
+    NOT_AN_ISSUER(404, "The agent issues no passports", "`security.delegation` is not set, or its file is not valid."),
     NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
     NO_SESSION(
             404, "The session has ended", "The session was closed or revoked, or has expired. Its holder must stop."),

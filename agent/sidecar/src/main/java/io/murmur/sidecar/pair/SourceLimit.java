@@ -8,7 +8,7 @@ import java.util.Map;
  * Rate limits for each address, each machine and all together, by the generic cell rate algorithm. A machine gets half
  * of the common rate, and a source over its own limit uses none of it.
  */
-final class SourceLimit {
+public final class SourceLimit {
     /** A forgotten address starts afresh, and only the common limit holds it back. */
     private static final int SOURCES_MAX = 1_024;
 
@@ -20,7 +20,7 @@ final class SourceLimit {
     private long allDueNanos = Long.MIN_VALUE;
 
     /** A sustained rate, and the number of permits that an idle limit grants at once. */
-    record Rate(int perSecond, int burst) {
+    public record Rate(int perSecond, int burst) {
         private long intervalNanos() {
             return 1_000_000_000L / perSecond;
         }
@@ -34,13 +34,13 @@ final class SourceLimit {
         }
     }
 
-    SourceLimit(Rate each, Rate all) {
+    public SourceLimit(Rate each, Rate all) {
         this.each = each;
         this.half = new Rate(Math.ceilDiv(all.perSecond, 2), Math.ceilDiv(all.burst, 2));
         this.all = all;
     }
 
-    boolean tryAcquire(Address source, long nowNanos) {
+    public boolean tryAcquire(Address source, long nowNanos) {
         // a machine often has a whole IPv6 /64
         Address machine = new Address(source.high(), source.high() == 0 ? source.low() : 0, 0);
         long addressDue = addressDueNanos.getOrDefault(source, Long.MIN_VALUE);

@@ -12,6 +12,7 @@ import io.murmur.sidecar.admission.OwnCredentials;
 import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.admission.RevocationEntries;
 import io.murmur.sidecar.dns.DnsServer;
+import io.murmur.sidecar.enrol.Enrolment;
 import io.murmur.sidecar.event.EventRoutes;
 import io.murmur.sidecar.event.Handlers;
 import io.murmur.sidecar.feature.Feature;
@@ -151,6 +152,7 @@ final class Features {
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(node, store, telemetry);
+        add(Enrolment.of(node, store.owner(), admission.revocations()));
 
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);

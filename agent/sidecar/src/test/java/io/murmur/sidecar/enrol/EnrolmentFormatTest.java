@@ -18,6 +18,7 @@ import io.murmur.sidecar.authority.Authority;
 import io.murmur.sidecar.authority.Credential;
 import io.murmur.sidecar.authority.Delegation;
 import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.pair.HostChannel;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -107,6 +108,7 @@ class EnrolmentFormatTest {
         Credential full = Credential.issue(key(2), longest, key(3).publicKey(), name, issuers, NOW);
         assertTrue(full.encode().length() <= Credential.BYTES_MAX);
         EnrolmentRequest renewal = EnrolmentRequest.of(7, key(3), name, full);
+        assertTrue(renewal.encode().length() <= HostChannel.BODY_BYTES_MAX);
         assertEquals(renewal, EnrolmentRequest.read(renewal.encode()));
     }
 

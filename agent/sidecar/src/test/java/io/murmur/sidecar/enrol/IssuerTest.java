@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.protocol.host.Refusal;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.Credential;
 import io.murmur.sidecar.authority.PassportRequest;
@@ -27,8 +26,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -222,21 +219,5 @@ class IssuerTest {
         issuer.delegation.poll();
         assertTrue(issuer.troubles.reason(Trouble.DELEGATION).contains("is not signed by the key"));
         assertNull(world.trust.validate(enrolled()));
-    }
-
-    @Test
-    void oneSourceCannotUseUpTheRateLimit() {
-        RequestLimit limit = new RequestLimit();
-        assertEquals(
-                RequestLimit.PER_SOURCE,
-                IntStream.range(0, 1_000)
-                        .filter(port -> limit.tryAcquire(new Address(0, 0, port), 0))
-                        .count());
-        assertEquals(
-                RequestLimit.PER_SECOND - RequestLimit.PER_SOURCE,
-                IntStream.range(1, 1_000)
-                        .filter(ip -> limit.tryAcquire(new Address(0, ip, 1), 0))
-                        .count());
-        assertTrue(limit.tryAcquire(new Address(0, 0, 1), TimeUnit.SECONDS.toNanos(1)));
     }
 }

@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             CaCommand.Init.class,
             PassportCommands.Issue.class,
+            DelegateCommand.class,
             VoterSetCommands.Found.class,
             VoterSetCommands.Checkpoint.class,
             PassportCommands.Revoke.class,

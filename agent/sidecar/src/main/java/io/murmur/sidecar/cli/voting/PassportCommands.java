@@ -157,7 +157,9 @@ final class PassportCommands {
             }
             Path passportFile = file.resolveSibling(
                     file.getFileName().toString().replaceFirst("\\.request(\\.txt)?$", "") + ".passport");
-            Passport previous = Files.exists(passportFile) ? SwarmFile.PASSPORT.read(passportFile) : null;
+            Passport previous = Files.exists(passportFile)
+                    ? SwarmFile.CREDENTIAL.read(passportFile).passport()
+                    : null;
             if (previous != null && !previous.key().equals(request.key())) {
                 throw new Failure(
                         Failure.NEGATIVE,

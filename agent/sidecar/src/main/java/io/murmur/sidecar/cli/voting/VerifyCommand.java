@@ -136,7 +136,7 @@ public final class VerifyCommand implements Callable<Integer> {
     private Map<Bytes, String> names(Bytes trusted) throws SwarmFileException {
         Map<Bytes, String> names = new HashMap<>();
         for (Path each : passports) {
-            Passport passport = SwarmFile.PASSPORT.read(each);
+            Passport passport = SwarmFile.CREDENTIAL.read(each).passport();
             // An expired passport still identifies the key's owner.
             long issuedMillis = passport.fromMillis();
             if (passport.validate(trusted, issuedMillis, signatures, new Hasher()) != null) {

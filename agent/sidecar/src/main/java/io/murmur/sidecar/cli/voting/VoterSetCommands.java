@@ -104,7 +104,7 @@ final class VoterSetCommands {
         private List<Passport> voters(Authority authority) throws SwarmFileException {
             Map<Bytes, Passport> newest = new LinkedHashMap<>();
             for (Path each : files) {
-                Passport passport = SwarmFile.PASSPORT.read(each);
+                Passport passport = SwarmFile.CREDENTIAL.read(each).passport();
                 switch (authority.check(passport)) {
                     case null -> {
                         requireUnrevoked(each, passport);

@@ -1,0 +1,93 @@
+package io.murmur.sidecar.cli.enrol;
+
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.enrol.JoinTokenDocuments.JoinTokenDocument;
+import io.murmur.sidecar.enrol.JoinTokenDocuments.JoinTokensDocument;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "invite",
+        description = {
+            "Create a join token, which new agents exchange for passports.",
+            "Run it at an issuer: an agent with security.delegation. Prints the token once."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  (umask 077; murmur invite --uses 500 --ttl 2h > join.token)", "  murmur invite list"},
+        subcommands = {InviteCommand.ListTokens.class, InviteCommand.Delete.class})
+public final class InviteCommand extends ApiCommand {
+    private static final String PATH = "/v1/join-tokens";
+
+    @Option(
+            names = "--uses",
+            paramLabel = "N",
+            description = "How many agents it may enrol (default: ${DEFAULT-VALUE}).")
+    private int uses = 1;
+
+    @Option(names = "--ttl", paramLabel = "DURATION", description = "How long it is valid (default: ${DEFAULT-VALUE}).")
+    private String ttl = "1d";
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST[:PORT]",
+            description = "Where new agents reach the issuer's gossip port (default: its advertised address).")
+    private @Nullable String address;
+
+    @Override
+    public Integer call() {
+        String query = "?uses=" + uses + "&ttl=" + Client.escaped(ttl)
+                + (address == null ? "" : "&address=" + Client.escaped(address));
+        show(
+                client().post(PATH + query, new byte[0]),
+                JoinTokenDocument.class,
+                (created, out) -> out.println(created.token()));
+        return 0;
+    }
+
+    @Command(name = "list", description = "List the issuer's join tokens, without their secrets.")
+    static final class ListTokens extends ApiCommand {
+        @Override
+        public Integer call() {
+            show(client().get(PATH), JoinTokensDocument.class, (all, out) -> {
+                Table table = new Table("ID", "USED", "USES", "UNTIL");
+                for (JoinTokenDocument token : all.tokens()) {
+                    table.row(
+                            token.id(),
+                            Integer.toString(token.used()),
+                            Integer.toString(token.uses()),
+                            Display.time(token.untilMillis()));
+                }
+                table.print(out);
+            });
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a join token. The agents that it has enrolled keep their passports.")
+    static final class Delete extends ApiCommand {
+        @Parameters(paramLabel = "ID", description = "The token's id, as `murmur invite list` shows it.")
+        private String id = "";
+
+        @Override
+        public Integer call() {
+            // A token given by mistake must not reach the agent's audit log as part of the path.
+            if (!id.matches("\\p{XDigit}{16}")) {
+                throw new Failure(Failure.MISUSE, "ID must be 16 hexadecimal digits; see `murmur invite list`");
+            }
+            show(
+                    client().delete(PATH + "/" + id, Map.of()),
+                    JoinTokenDocument.class,
+                    (deleted, out) -> out.println("join token " + deleted.id() + " is deleted"));
+            return 0;
+        }
+    }
+}
