@@ -126,7 +126,7 @@ public final class Agent {
             }
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
             if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX) {
-                local.clockSkew().onTimestamp(datagram.sender(), sentMillis);
+                local.clockSkew().onTimestamp(datagram.sender(), from, sentMillis);
                 writes.repairVersions();
             }
             if (isJoinResponse(datagram) && extension.mayEnter(datagram.group())) {
@@ -322,10 +322,10 @@ public final class Agent {
         return started;
     }
 
-    /** Responds to another agent's query. */
-    public void respond(long nowNanos, QueryHeader query, Bytes response) {
+    /** Responds to a query that another agent wrote. */
+    public void respond(long nowNanos, long author, QueryHeader query, Bytes response) {
         local.now(nowNanos);
-        gossip.contents().responses().respond(query, response);
+        gossip.contents().responses().respond(author, query, response);
     }
 
     /** Asks a member to resend its response to one of this agent's queries. */

@@ -104,7 +104,7 @@ public final class Gossip {
     /** Handles a chunk of a large value, or a query response. */
     public void onChunk(Message.Chunk message, Reply reply, long sender) {
         if (QueryHeader.isResponse(message.content())) {
-            QueryResponses.onResponse(local, message, sender);
+            contents.responses().onResponse(message, sender, reply);
             return;
         }
         if (replicas != null) {

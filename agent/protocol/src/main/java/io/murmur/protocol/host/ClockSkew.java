@@ -1,7 +1,9 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.host.Event.ClockChange;
+import io.murmur.protocol.roster.Address;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the skew of the local wall clock from the timestamps in peers' datagrams. It uses the median offset, so one
@@ -36,23 +38,40 @@ public final class ClockSkew {
     /** The latest clock sample of some members, each as an offset from local input time. */
     private static final class Table {
         private final long[] members = new long[PEERS_MAX];
+        private final @Nullable Address[] sources = new @Nullable Address[PEERS_MAX];
         private final long[] aheadNanos = new long[PEERS_MAX];
         private final long[] sampledNanos = new long[PEERS_MAX];
         private int size;
 
-        void put(long member, long ahead, long now) {
-            int slot = 0;
+        /** Replaces the samples of this member and from this source: ids cost nothing, and may be forged. */
+        void put(long member, @Nullable Address source, long ahead, long now) {
+            for (int i = size - 1; i >= 0; i--) {
+                if (members[i] == member || (source != null && source.equals(sources[i]))) {
+                    remove(i);
+                }
+            }
+            if (size == PEERS_MAX) {
+                remove(oldest());
+            }
+            set(size++, member, source, ahead, now);
+        }
+
+        private int oldest() {
             int oldest = 0;
-            while (slot < size && members[slot] != member) {
+            for (int slot = 1; slot < size; slot++) {
                 oldest = sampledNanos[slot] < sampledNanos[oldest] ? slot : oldest;
-                slot++;
             }
-            if (slot == PEERS_MAX) {
-                slot = oldest;
-            } else if (slot == size) {
-                size++;
-            }
+            return oldest;
+        }
+
+        private void remove(int slot) {
+            size--;
+            set(slot, members[size], sources[size], aheadNanos[size], sampledNanos[size]);
+        }
+
+        private void set(int slot, long member, @Nullable Address source, long ahead, long now) {
             members[slot] = member;
+            sources[slot] = source;
             aheadNanos[slot] = ahead;
             sampledNanos[slot] = now;
         }
@@ -82,15 +101,15 @@ public final class ClockSkew {
     }
 
     /** Records the wall-clock timestamp of a member's datagram. */
-    public void onTimestamp(long member, long millis) {
-        timestamps.put(member, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
+    public void onTimestamp(long member, Address source, long millis) {
+        timestamps.put(member, source, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
         evaluate(false);
     }
 
     /** Records a version that is too far in the future: a lower bound on its owner's clock. */
     public void onFutureVersion(long owner, long millis) {
         if (timestamps.size == 0) {
-            versions.put(owner, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
+            versions.put(owner, null, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
             evaluate(false);
         }
     }

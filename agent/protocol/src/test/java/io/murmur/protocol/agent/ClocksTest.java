@@ -10,7 +10,9 @@ import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,6 +121,22 @@ class ClocksTest {
         int wrong = join(-3_600 * SECOND);
         swarm.run(LONG);
         assertEquals(List.of(wrong), skewedAgents());
+    }
+
+    @Test
+    void aMemberThatUsesManyIdsCountsOnce() {
+        swarm.sendTimestamps();
+        join(0);
+        swarm.run(2 * SECOND);
+        for (int i = 0; i < 1_000; i++) {
+            byte[] bytes =
+                    Datagram.from(1 + i % 40, new Message.Nack(0)).encoded().toArray();
+            long now = swarm.nowNanos();
+            long ahead = (now + LONG) / Swarm.MILLI;
+            swarm.act(0, agent -> agent.receive(now, Swarm.address(9), ahead, bytes, 0, bytes.length));
+            swarm.run(10 * Swarm.MILLI);
+        }
+        assertEquals(List.of(), skewedAgents());
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.event.QueryHeader;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
@@ -30,13 +32,35 @@ class QueryResponsesTest {
     void sendsAResponseDirectlyAndResendsItOnRequest() {
         long self = rig.agent().id();
         Message answer = new Message.Chunk(QUERY.responseId(self), RESPONSE.length(), 0, RESPONSE);
-        rig.agent().respond(rig.nowNanos(), QUERY, RESPONSE);
+        rig.agent().respond(rig.nowNanos(), Swarm.member(3).id(), QUERY, RESPONSE);
         assertEquals(List.of(answer), sentTo(3));
         rig.receive(3, new Message.Fetch(QUERY.responseId(self), 0));
         assertEquals(List.of(answer), sentTo(3));
         QueryHeader other = new QueryHeader(Swarm.address(3), 98, 2_000, 1);
         rig.receive(3, new Message.Fetch(other.responseId(self), 0));
         assertEquals(List.of(new Message.Chunk(other.responseId(self), 0, 0, Bytes.NONE)), sentTo(3));
+    }
+
+    @Test
+    void respondsToAnAuthorOutsideTheRosterOnceItHasShownItselfAtItsAddress() {
+        Swarm swarm = Swarm.ofGroups(Settings.lan(), 1, 3, 3);
+        swarm.act(0, agent -> agent.respond(swarm.nowNanos(), Swarm.member(3).id(), QUERY, RESPONSE));
+        swarm.run(Swarm.SECOND);
+        long responder = Swarm.member(0).id();
+        assertEquals(
+                List.of(new QueryResponses.Received(QUERY.responseId(responder), responder, RESPONSE)),
+                swarm.history().events(QueryResponses.Received.class).toList());
+    }
+
+    @Test
+    void sendsNoResponseToAnotherAgentsAddress() {
+        long liar = Swarm.member(2).id();
+        rig.agent().respond(rig.nowNanos(), liar, QUERY, RESPONSE);
+        Message.Fetch challenge = (Message.Fetch) sentTo(3).getFirst();
+        rig.receive(2, new Message.Chunk(QUERY.responseId(liar), 0, 0, Bytes.NONE));
+        rig.receive(3, new Message.Chunk(challenge.content(), 0, 0, Bytes.NONE));
+        assertEquals(List.of(), sentTo(3));
+        assertEquals(List.of(new Refused(liar, Refusal.ADDRESS)), rig.events(Refused.class));
     }
 
     @Test

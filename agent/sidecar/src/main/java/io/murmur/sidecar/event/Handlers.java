@@ -221,16 +221,17 @@ public final class Handlers implements Observer, AutoCloseable {
             long expiryMillis = Version.millis(entry.version()) + inquiry.timeoutMillis() + SKEW_MILLIS;
             answer(
                     running,
+                    entry.owner(),
                     inquiry,
                     new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry), expiryMillis),
                     signals.causedBy(entry));
         }
     }
 
-    private void answer(Node running, QueryHeader inquiry, Occurrence query, FeatureSignals caused) {
+    private void answer(Node running, long author, QueryHeader inquiry, Occurrence query, FeatureSignals caused) {
         long startNanos = System.nanoTime();
         BiConsumer<QueryResponder, byte[]> respond = (responder, text) -> {
-            running.queries().respond(running, inquiry, text);
+            running.queries().respond(running, author, inquiry, text);
             caused.responded(responder, System.nanoTime() - startNanos);
         };
         if (configured().stream().anyMatch(query::matches)) {

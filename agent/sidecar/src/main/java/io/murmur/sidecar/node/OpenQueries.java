@@ -92,7 +92,7 @@ public final class OpenQueries implements Observer {
     }
 
     /** Responds to a local or remote query. A response that is too long is truncated. */
-    public void respond(Node node, QueryHeader inquiry, byte[] text) {
+    public void respond(Node node, long author, QueryHeader inquiry, byte[] text) {
         byte[] response = new byte[1 + truncatedLength(text, QueryResponses.BYTES_MAX - 1)];
         response[0] = PREFIX;
         System.arraycopy(text, 0, response, 1, response.length - 1);
@@ -101,7 +101,7 @@ public final class OpenQueries implements Observer {
             own.add(node.self().id(), Bytes.of(response));
         } else if (!inquiry.requester().equals(node.self().address())) { // otherwise a local query has timed out
             var _ = node.execute((agent, now) -> {
-                agent.respond(now, inquiry, Bytes.of(response));
+                agent.respond(now, author, inquiry, Bytes.of(response));
                 return true;
             });
         }
