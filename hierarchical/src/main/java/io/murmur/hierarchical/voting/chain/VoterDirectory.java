@@ -10,16 +10,21 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of the voters. For members of the agent's own group they come from the roster. For others they come
- * from the voter's last message or address entry.
+ * from the voter's address entry, or from its last authenticated message.
  */
 public final class VoterDirectory {
     private final AgentContext local;
     private final long[] ids;
     private final @Nullable Address[] heard;
+
+    /** The voters that have an address entry. */
+    private final BitSet published = new BitSet();
+
     private @Nullable Address announced;
 
     public VoterDirectory(AgentContext local, Epoch epoch) {
@@ -37,14 +42,28 @@ public final class VoterDirectory {
     }
 
     /**
-     * Records an agent's address.
+     * Authenticates the sender of a message, and records its address. Unless the host proves senders, the message must
+     * come from the voter's known address, or carry a new signature of the voter. Any agent can forward a signature, so
+     * it does not override an address entry.
      *
-     * @return the agent's index in the voter set, or -1
+     * @param signer the voter whose new and valid signature the message carries, or -1
+     * @return the sender's index in the voter set; -1 if it is no voter or is not authenticated
      */
-    public int update(long id, Address address) {
+    public int authenticate(long sender, Address from, int signer) {
+        int voter = indexOf(sender);
+        if (voter < 0) {
+            return -1;
+        }
+        if (local.host().provesSenders() || (signer == voter && !published.get(voter))) {
+            heard[voter] = from;
+            return voter;
+        }
+        return signer == voter || from.equals(address(voter)) ? voter : -1;
+    }
+
+    private int indexOf(long id) {
         for (int voter = 0; voter < ids.length; voter++) {
             if (ids[voter] == id) {
-                heard[voter] = address;
                 return voter;
             }
         }
@@ -62,8 +81,10 @@ public final class VoterDirectory {
     public void onAddressEntry(long id, Bytes address) {
         RecordReader from = new RecordReader(address);
         Address read = new Address(from.u64(), from.u64(), from.u16());
-        if (from.isComplete()) {
-            int _ = update(id, read);
+        int voter = indexOf(id);
+        if (from.isComplete() && voter >= 0) {
+            heard[voter] = read;
+            published.set(voter);
         }
     }
 

@@ -46,6 +46,8 @@ public final class Voter implements OpenBlock.Context {
     /** The number of open questions whose missing ballots are requested per tick. */
     private static final int POLLED_QUESTIONS_MAX = 4;
 
+    private static final int NO_SIGNER = -1;
+
     private final AgentContext local;
     private final DecisionSettings settings;
     private final VoteSigner own;
@@ -182,20 +184,25 @@ public final class Voter implements OpenBlock.Context {
     // --- messages --------------------------------------------------------------------------------------------------
 
     public void receive(Content content, long sender, Reply reply) {
-        int voter = directory.update(sender, reply.to());
+        int signer = content.epoch() == chain.epoch().number() ? handle(content, sender, reply) : NO_SIGNER;
+        int voter = directory.authenticate(sender, reply.to(), signer);
         if (voter >= 0) {
             recent.heard(voter);
         }
-        if (content.epoch() != chain.epoch().number()) {
-            return;
-        }
+    }
+
+    /** Returns the voter whose new and valid signature the message carries, or {@link #NO_SIGNER}. */
+    private int handle(Content content, long sender, Reply reply) {
         switch (content) {
             case Content.OfBallot(var ballot) -> {
                 if (box.onBallot(ballot, sender)) {
                     reevaluate();
+                    return ballot.voter();
                 }
             }
-            case Content.OfAgreement(var _, var signed) -> onConsensusMessage(signed, sender);
+            case Content.OfAgreement(var _, var signed) -> {
+                return onConsensusMessage(signed, sender) ? signed.voter() : NO_SIGNER;
+            }
             case Content.OfMissing(var _, var missing) -> {
                 OpenBlock block = blocks.at(missing.height());
                 if (block != null) {
@@ -211,6 +218,7 @@ public final class Voter implements OpenBlock.Context {
                 }
             }
         }
+        return NO_SIGNER;
     }
 
     private Content wrap(Signed signed) {
@@ -221,12 +229,13 @@ public final class Voter implements OpenBlock.Context {
         reply.add(new Message.Extension(DecisionCodec.write(content)));
     }
 
-    private void onConsensusMessage(Signed signed, long sender) {
+    /** Returns whether the message is new and validly signed. */
+    private boolean onConsensusMessage(Signed signed, long sender) {
         if (isSilent || isStopped || signed.height() != chain.height()) {
-            return; // a voter that is behind receives the certificate as an entry
+            return false; // a voter that is behind receives the certificate as an entry
         }
         if (blocks.isOver(signed.round())) {
-            return;
+            return false;
         }
         OpenBlock open = blocks.open();
         boolean isKnown = open != null && open.agreement().knows(signed);
@@ -240,7 +249,9 @@ public final class Voter implements OpenBlock.Context {
             }
             block.agreement().receive(signed);
             isDirty = true;
+            return true;
         }
+        return false;
     }
 
     /** Publishes evidence from two conflicting messages of one voter. */
