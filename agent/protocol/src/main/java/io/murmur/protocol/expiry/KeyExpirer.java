@@ -120,6 +120,26 @@ public final class KeyExpirer {
         }
     }
 
+    /** Handles a local write, before {@link #onEntry}. A key that this agent deletes itself is not restored. */
+    public void onWritten(Entry entry) {
+        if (entry.isTombstone()) {
+            own.remove(KeyExpiry.key(entry.key(), local.id()));
+        }
+    }
+
+    /**
+     * Returns whether an entry is a pre-signed tombstone of a key or record whose TTL is still running. Every member
+     * has the seals, but an honest one applies them only after the expiry.
+     */
+    public boolean isPremature(Entry entry) {
+        if (!entry.isTombstone()) {
+            return false;
+        }
+        Hash position = ExpiryRecord.is(entry) ? ExpiryRecord.position(entry) : entry.key();
+        KeyExpiry expiry = expiries.at(KeyExpiry.key(position, entry.owner()));
+        return expiry != null && expiry.expiryMillis() > local.nowMillis() && expiry.isPreSigned(entry);
+    }
+
     private void onRecord(Entry entry) {
         KeyExpiry expiry = ExpiryRecord.read(entry);
         Hash key = KeyExpiry.key(ExpiryRecord.position(entry), entry.owner());
@@ -203,8 +223,8 @@ public final class KeyExpirer {
         boolean ownerLive = ownerUntil > now;
         boolean passed = expiry.expiryMillis() > 0 && expiry.expiryMillis() <= now;
         setExpired(expiry, passed || !ownerLive, current);
-        if (expiry.owner() == local.id() && hasRecord && !passed) {
-            long renewal = Version.millis(expiry.recordEntry().version()) + timing.renewalMillis();
+        if (expiry.owner() == local.id() && (hasRecord || expiry.expiryMillis() == 0) && !passed) {
+            long renewal = hasRecord ? Version.millis(expiry.recordEntry().version()) + timing.renewalMillis() : now;
             if (current == null || (expiry.expiryMillis() == 0 && renewal <= now)) {
                 updates.add(new ExpiryWrite.RecordUpdate(expiry.recordEntry(), current));
                 return now + RETRY_MILLIS;
@@ -222,16 +242,12 @@ public final class KeyExpirer {
     }
 
     /**
-     * Tracks one of this agent's keys, and returns whether it is being rewritten. That happens if agents that counted
-     * this one as gone have applied a pre-signed tombstone, which is older than the record that has replaced it here.
+     * Tracks one of this agent's keys, and returns whether it is being rewritten. That happens if another agent has applied
+     * a pre-signed tombstone: because it counted this one as gone, or because it lies.
      */
     private boolean restores(KeyExpiry expiry, @Nullable Entry held, @Nullable Entry current, long now) {
         Entry before = own.get(expiry.key());
-        if (before != null
-                && held != null
-                && held.isTombstone()
-                && held.owner() == local.id()
-                && held.version() <= expiry.recordEntry().version()) {
+        if (before != null && held != null && held.isTombstone() && held.owner() == local.id()) {
             updates.add(new ExpiryWrite.Rewrite(before));
             return true;
         }

@@ -122,6 +122,12 @@ final class KeyExpiry implements Trie.Leaf {
         return tombstone(recordEntry, seals().ofRecord(), hasher);
     }
 
+    /** Returns whether a tombstone of the key or of the record has the version of the pre-signed one. */
+    boolean isPreSigned(Entry tombstone) {
+        long reused = tombstone.key().equals(position) ? fields.version() : recordEntry.version();
+        return tombstone.version() == (deletesLate() ? fields.deletion() : reused);
+    }
+
     private Seals seals() {
         return Objects.requireNonNull(ExpiryRecord.seals(recordEntry), "a decoded expiry record has two seals");
     }

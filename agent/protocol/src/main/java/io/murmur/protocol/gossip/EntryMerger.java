@@ -138,6 +138,9 @@ public final class EntryMerger {
         }
         extension.onEntryWritten(entry);
         extension.onEntryApplied(entry);
+        if (expirer != null) {
+            expirer.onWritten(entry);
+        }
         trackExpiry(entry);
         local.observe(new Event.EntryWritten(entry, context));
     }
@@ -240,6 +243,9 @@ public final class EntryMerger {
         }
         if (watermarks.overtaken(entry, theirWatermark)) {
             return IgnoreReason.BEHIND_WATERMARK;
+        }
+        if (expirer != null && expirer.isPremature(entry)) {
+            return IgnoreReason.AHEAD_OF_TIME;
         }
         if (!local.clock().accepts(entry.version(), local.wallNanos())) {
             if (local.tools().verifier().genuine(entry)) {
