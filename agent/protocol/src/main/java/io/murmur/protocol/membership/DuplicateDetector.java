@@ -4,13 +4,18 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Unchecked, the duplicates would refute each other's claims forever.
  *
  * <p>A claim with another address proves nothing, because an agent may move. The agent therefore sends a challenge to
- * that address. Only a response that echoes the random nonce proves a duplicate, so a replayed datagram cannot silence
- * an agent. Both sides include their start time. The younger one goes silent: it sends nothing to members, and responds
+ * that address. Only a response that signs the random nonce and both start times with this agent's key proves a
+ * duplicate. Another member can neither replay one nor obtain one from this agent itself. The younger one goes silent: it sends nothing to members, and responds
  * only to its duplicates. Both keep sending challenges, to detect when the other is gone.
  */
 final class DuplicateDetector {
@@ -31,6 +36,12 @@ final class DuplicateDetector {
     private static final long SILENT = Long.MIN_VALUE;
 
     private static final int NO_NONCE = 0;
+
+    /** The first byte of the extension message that carries a signature. No protocol extension uses it. */
+    private static final int SIGNATURE = 0xFF;
+
+    /** How often the pause between refutations of an unproven duplicate doubles. */
+    private static final int DOUBLINGS_MAX = 6;
 
     private final AgentContext local;
     private final Extension extension;
@@ -44,6 +55,12 @@ final class DuplicateDetector {
 
     /** The nonce that a response must echo. Valid for every address challenged since it was drawn. */
     private int nonce = NO_NONCE;
+
+    /** The address that last responded without a valid signature, as release 0.2 does; or null. */
+    private @Nullable Address unproven;
+
+    private int refutations;
+    private long refutableNanos = Long.MIN_VALUE;
 
     private boolean responded;
     private int misses;
@@ -72,7 +89,7 @@ final class DuplicateDetector {
     }
 
     private int newNonce() {
-        return 1 + local.random().nextInt(Integer.MAX_VALUE);
+        return 1 + Math.floorMod(local.nonce(), Integer.MAX_VALUE);
     }
 
     private void challenge(Address address) {
@@ -121,11 +138,14 @@ final class DuplicateDetector {
     boolean onOwnId(DatagramReader datagram, Address from) {
         Message.Ping theirs = null;
         Message.Ack response = null;
+        Bytes signature = Bytes.NONE;
         for (Message message : datagram.messages()) {
             if (message instanceof Message.Ping ping) {
                 theirs = ping;
             } else if (message instanceof Message.Ack ack) {
                 response = ack;
+            } else if (message instanceof Message.Extension(Bytes body) && body.first() == SIGNATURE) {
+                signature = body.part(1, body.length() - 1);
             }
         }
         if (theirs == null) {
@@ -137,15 +157,57 @@ final class DuplicateDetector {
             return false;
         }
         if (response != null && challenged != null && response.sequence() == nonce) {
-            return confirm(from, theirs.target());
+            return isProven(from, theirs.target(), signature) && confirm(from, theirs.target());
         }
-        if (theirs.sequence() != NO_NONCE) {
-            send(from, new Message.Ack(theirs.sequence()), new Message.Ping(NO_NONCE, startTime));
-            if (duplicate == null || isOlder(theirs.target())) {
-                check(from);
-            }
+        if (theirs.sequence() != NO_NONCE && local.limiter().hasBudget()) {
+            respond(from, theirs);
         }
         return false;
+    }
+
+    private void respond(Address to, Message.Ping challenge) {
+        Bytes signature = local.host().sign(statement(challenge.sequence(), challenge.target(), startTime));
+        Message proof = new Message.Extension(
+                new RecordWriter().u8(SIGNATURE).bytes(signature).toBytes());
+        send(to, new Message.Ack(challenge.sequence()), new Message.Ping(NO_NONCE, startTime), proof);
+        if (duplicate == null || isOlder(challenge.target())) {
+            check(to);
+        }
+    }
+
+    private boolean isProven(Address from, long other, Bytes signature) {
+        boolean proven = local.host().isSigned(statement(nonce, startTime, other), local.id(), signature);
+        if (!proven) {
+            unproven = from;
+            local.refuse(local.id(), Refusal.DUPLICATE);
+        }
+        return proven;
+    }
+
+    /** Returns what a response signs. It names no address, because a NAT shows each side different ones. */
+    private Hash statement(int challengeNonce, long challenger, long responder) {
+        byte[] bytes = new RecordWriter()
+                .u32(challengeNonce)
+                .u64(challenger | SILENT) // the challenger may go silent before the response arrives
+                .u64(responder)
+                .toArray();
+        return local.tools().hasher().hash(Domain.DUPLICATE, bytes, 0, bytes.length);
+    }
+
+    /**
+     * Returns whether to refute a claim about this agent now, and counts the refutation. An unproven duplicate stays
+     * active and refutes in turn, so the claims that it is alive are refuted with exponential back-off.
+     */
+    boolean tryRefute(Member claimed) {
+        if (claimed.status() != Status.ALIVE || !claimed.address().equals(unproven)) {
+            return true;
+        }
+        if (local.nowNanos() < refutableNanos) {
+            return false;
+        }
+        refutableNanos = local.nowNanos() + (intervalNanos << refutations);
+        refutations = Math.min(refutations + 1, DOUBLINGS_MAX);
+        return true;
     }
 
     /** Returns whether a confirmed duplicate is still responding. */

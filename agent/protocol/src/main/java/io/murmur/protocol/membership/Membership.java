@@ -198,7 +198,9 @@ public final class Membership implements Piggyback {
         boolean later = Member.isLater(claimed.incarnation(), self.incarnation());
         boolean conflicting =
                 (claimed.status() != Status.ALIVE || duplicate) && claimed.incarnation() == self.incarnation();
-        if (self.status() != Status.LEFT && (later || conflicting)) {
+        if (self.status() != Status.LEFT
+                && (later || conflicting)
+                && (duplicates == null || duplicates.tryRefute(claimed))) {
             refute(claimed.incarnation());
             if (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD) {
                 Credibility credibility = verifier().credibility();

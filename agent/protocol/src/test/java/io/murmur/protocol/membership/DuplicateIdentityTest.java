@@ -9,6 +9,8 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -193,6 +195,64 @@ class DuplicateIdentityTest {
         rig.run(10 * SECOND);
         assertEquals(Lifecycle.READY, rig.agent().lifecycle());
         assertEquals(List.of(), rig.events(Event.DuplicateDetected.class));
+    }
+
+    /** Makes an agent challenge the address of member 3, and returns the challenge. */
+    private static Message.Ping challengeOf(Rig rig) {
+        rig.receive(3, Datagram.from(Swarm.member(0).id(), new Message.Digest(1)));
+        return (Message.Ping) rig.sentTo(Swarm.address(3)).getLast();
+    }
+
+    @Test
+    void aResponseWithoutTheKeySilencesNobody() {
+        Rig rig = new Rig(5, Settings.lan());
+        long own = Swarm.member(0).id();
+        Message.Ack ack = new Message.Ack(challengeOf(rig).sequence());
+        rig.receive(3, Datagram.from(own, ack, new Message.Ping(0, 1)));
+
+        assertEquals(Lifecycle.READY, rig.agent().lifecycle());
+        assertEquals(List.of(new Refused(own, Refusal.DUPLICATE)), rig.events(Refused.class));
+    }
+
+    /** The liar has the agent sign its own nonce, and then presents the signature with an earlier start time. */
+    @Test
+    void anAgentsOwnSignatureDoesNotSilenceIt() {
+        Rig rig = new Rig(5, Settings.lan());
+        long own = Swarm.member(0).id();
+        Message.Ping challenge = challengeOf(rig);
+        for (long start : new long[] {1, challenge.target() - 1, challenge.target()}) {
+            rig.receive(3, Datagram.from(own, new Message.Ping(challenge.sequence(), start)));
+            for (Message signature : rig.sent()) {
+                if (signature instanceof Message.Extension) {
+                    Message ack = new Message.Ack(challenge.sequence());
+                    rig.receive(3, Datagram.from(own, ack, new Message.Ping(0, start), signature));
+                }
+            }
+        }
+
+        assertEquals(Lifecycle.READY, rig.agent().lifecycle());
+        assertEquals(2, rig.events(Refused.class).size());
+    }
+
+    /** Neither copy can prove its key, so both stay active and refute each other. */
+    @Test
+    void duplicatesWithoutSignaturesRarelyRaiseTheirIncarnations() {
+        swarm.rewriting((_, _, bytes) -> {
+            Datagram sent = Datagram.decoded(bytes);
+            boolean signed = sent.messages().getLast() instanceof Message.Extension;
+            return signed
+                    ? Datagram.from(ID, sent.messages().get(0), sent.messages().get(1))
+                            .encoded()
+                    : bytes;
+        });
+        int copy = swarm.join(copy(Swarm.address(5), 1), Swarm.address(5), 0);
+        swarm.run(150 * SECOND);
+        swarm.history().clear();
+        swarm.run(60 * SECOND);
+
+        assertTrue(!isSilent(4) && !isSilent(copy));
+        long refutations = swarm.history().count(Event.Refuted.class, _ -> true);
+        assertTrue(refutations <= 4, refutations + " refutations in a minute");
     }
 
     @Test
