@@ -141,10 +141,9 @@ final class WatermarkFollower {
         if (running == null || !running.onResponse(exchange, watermark, header, reply)) {
             return false;
         }
-        long unopposed = running.matchedByAll();
-        long adopted =
-                Math.max(running.matchedByQuorum(), watermarks.precedesOutages(unopposed) ? unopposed : Version.NEVER);
-        local.state(local.state().adopt(adopted));
+        long unopposed =
+                running.matchedByAll().filter(watermarks::isHarmless).max().orElse(Version.NEVER);
+        local.state(local.state().adopt(Math.max(running.matchedByQuorum(), unopposed)));
         return true;
     }
 

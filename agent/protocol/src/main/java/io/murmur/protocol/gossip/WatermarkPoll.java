@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,7 +156,8 @@ final class WatermarkPoll {
         witness.source = reply.to();
         witness.watermark = watermark;
         witness.matches = header.rootIs(rootUnder(watermark));
-        confirmed = reachedBy(selected.quorum(), _ -> true);
+        long[] shown = shownBy(_ -> true);
+        confirmed = shown.length < selected.quorum() ? Version.NEVER : shown[shown.length - selected.quorum()];
         return true;
     }
 
@@ -181,26 +183,31 @@ final class WatermarkPoll {
         });
     }
 
-    /** Returns the highest watermark above the local one that so many of these witnesses have reached, or NEVER. */
-    private long reachedBy(int count, Predicate<Witness> filter) {
-        long[] ascending = witnesses.stream()
+    /** Returns the watermarks above the local one that these witnesses show, in ascending order. */
+    private long[] shownBy(Predicate<Witness> filter) {
+        return witnesses.stream()
                 .filter(witness -> witness.watermark > base && filter.test(witness))
                 .mapToLong(witness -> witness.watermark)
                 .sorted()
                 .toArray();
-        return ascending.length < count ? Version.NEVER : ascending[ascending.length - count];
     }
 
-    /** Returns the highest watermark that a quorum with this agent's entries has reached, or {@link Version#NEVER}. */
+    /** Returns the highest watermark that a quorum with this agent's entries shows, or {@link Version#NEVER}. */
     long matchedByQuorum() {
-        return reachedBy(selected.quorum(), witness -> witness.matches);
+        long[] shown = shownBy(witness -> witness.matches);
+        for (int low = shown.length - selected.quorum(); low >= 0; low--) {
+            if (shown[low] == shown[low + selected.quorum() - 1]) {
+                return shown[low];
+            }
+        }
+        return Version.NEVER;
     }
 
-    /** Returns the highest watermark in the group if every witness has this agent's entries, or {@link Version#NEVER}. */
-    long matchedByAll() {
+    /** Returns the higher watermarks in the group if every witness has this agent's entries, and otherwise none. */
+    LongStream matchedByAll() {
         boolean unanimous =
                 selected.reach() == Scope.GROUP && witnesses.stream().allMatch(witness -> witness.matches);
-        return unanimous ? reachedBy(1, _ -> true) : Version.NEVER;
+        return LongStream.of(shownBy(_ -> unanimous));
     }
 
     /** Returns whether a datagram is from a witness whose listings count. */

@@ -177,11 +177,19 @@ final class Watermarks implements KeyExpirer.Completeness {
     }
 
     /**
-     * Returns whether a watermark is well before every outage, so that it covers no entry which only unreachable
-     * agents have. Honest agents stop raising theirs when an outage begins, a full retention after it.
+     * Returns whether a watermark may be adopted without a quorum. It must be a step, so that a liar cannot keep moving
+     * it, and well before every outage, so that it covers no entry which only unreachable agents have.
      */
-    boolean precedesOutages(long watermark) {
-        return Version.millis(watermark) <= outageMillis - settings.tombstoneNanos() / NANOS_PER_MILLI / 2;
+    boolean isHarmless(long watermark) {
+        long millis = Version.millis(watermark);
+        return watermark == stepBefore((millis + 1) * NANOS_PER_MILLI - 1)
+                && millis <= outageMillis - settings.tombstoneNanos() / NANOS_PER_MILLI / 2;
+    }
+
+    /** Returns the latest watermark that agents compute for a time. */
+    private long stepBefore(long nanos) {
+        long step = Math.max(1, settings.tombstoneNanos() / STEPS);
+        return nanos <= 0 ? Version.NEVER : Version.of(nanos / step * step / NANOS_PER_MILLI, 0);
     }
 
     /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
@@ -221,10 +229,8 @@ final class Watermarks implements KeyExpirer.Completeness {
 
     /** Returns the state under the highest watermark that this agent may set by itself. */
     private State collected() {
-        long step = Math.max(1, settings.tombstoneNanos() / STEPS);
-        long collectedNanos = (local.wallNanos() - settings.tombstoneNanos()) / step * step;
-        return collectedNanos > 0 && settled() && confirmed() == Version.NEVER
-                ? local.state().collect(Version.of(collectedNanos / NANOS_PER_MILLI, 0))
+        return settled() && confirmed() == Version.NEVER
+                ? local.state().collect(stepBefore(local.wallNanos() - settings.tombstoneNanos()))
                 : local.state();
     }
 

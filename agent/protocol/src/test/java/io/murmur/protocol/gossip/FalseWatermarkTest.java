@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a third of the members cannot destroy entries with a watermark, and that honest ones still spread. */
 class FalseWatermarkTest {
     private static final long DAY_MILLIS = 86_400_000;
-    private static final long WATERMARK = Version.of(Swarm.START_NANOS / MILLI - DAY_MILLIS, 0);
+    private static final long WATERMARK = Version.of((Swarm.START_NANOS / MILLI / DAY_MILLIS - 1) * DAY_MILLIS, 0);
     private static final State EMPTY = State.empty(Settings.lan().limits());
 
     /** Returns a state with entries that {@link #WATERMARK} covers. */
@@ -124,6 +124,15 @@ class FalseWatermarkTest {
         assertEquals(0, refusals(swarm));
     }
 
+    /** Otherwise it could keep all roots different, and all agents polling. */
+    @Test
+    void aLiarWithTheSameEntriesCannotChooseAWatermarkBetweenSteps() {
+        Swarm swarm = swarm(1, old(5).collect(WATERMARK + 1), 6, old(5));
+        swarm.run(10 * SECOND);
+
+        IntStream.range(1, 6).forEach(i -> assertEquals(old(5), swarm.agent(i).state(), "at " + i));
+    }
+
     /** The liar has the same entries as everybody on its side, and a watermark that covers a write of the other. */
     @Test
     void aWatermarkThatIsClaimedDuringAPartitionDestroysNoWriteOfTheOtherSide() {
@@ -131,7 +140,7 @@ class FalseWatermarkTest {
         swarm.network().only((from, to) -> (from == 5) == (to == 5));
         swarm.put(5, "far", "value");
         swarm.run(150 * SECOND);
-        long watermark = Version.of(swarm.nowNanos() / MILLI - 120_000, 0);
+        long watermark = Version.of((swarm.nowNanos() / MILLI - 120_000) / 15_000 * 15_000, 0);
         swarm.restart(0, 1, EMPTY.collect(watermark), 1);
         swarm.restart(2, 1, 1); // it has not seen the partition begin
         swarm.run(20 * SECOND);
@@ -167,11 +176,11 @@ class FalseWatermarkTest {
     @Test
     void aClaimedWatermarkNeitherRollsBackNorBlocksEntries() {
         Rig rig = new Rig(9, Settings.lan());
-        Entry newer = rig.entry(2, "key", "newer", 2 * DAY_MILLIS);
+        Entry newer = rig.entry(2, "key", "newer", 3 * DAY_MILLIS);
         rig.receive(2, new Message.Push(1, newer));
-        Message older = new Message.Push(1, rig.entry(2, "key", "older", 3 * DAY_MILLIS));
+        Message older = new Message.Push(1, rig.entry(2, "key", "older", 4 * DAY_MILLIS));
         rig.receive(1, Datagram.from(Swarm.member(1).id(), older).withWatermark(WATERMARK));
-        Entry other = rig.entry(2, "other", "value", 2 * DAY_MILLIS);
+        Entry other = rig.entry(2, "other", "value", 3 * DAY_MILLIS);
         rig.receive(2, new Message.Push(1, other));
 
         assertEquals(EMPTY.apply(List.of(newer, other)), rig.agent().state());
