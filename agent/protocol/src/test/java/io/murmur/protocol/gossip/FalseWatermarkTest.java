@@ -157,13 +157,16 @@ class FalseWatermarkTest {
         swarm.put(0, "key", "value");
         swarm.run(140 * SECOND);
         long watermark = Version.of(swarm.nowNanos() / MILLI - 120_000, 0);
+        swarm.rewriting((from, _, bytes) -> from == 6 || from == 7
+                ? Datagram.decoded(bytes).withWatermark(watermark).encoded()
+                : bytes);
         for (int i = 0; i < 30; i++) {
             for (int liar = 6; liar < 8; liar++) {
                 Datagram lie = Datagram.from(
                                 Swarm.member(liar).id(), new Message.Leaves(0, 0, LeafSummaries.of(List.of())))
                         .withGroup(2, Scope.SWARM)
                         .withWatermark(watermark);
-                swarm.deliver(Swarm.address(liar), i % 6, lie.encoded(), 0);
+                swarm.deliver(Swarm.address(liar), 0, lie.encoded(), 0);
             }
             swarm.run(SECOND);
         }
