@@ -400,7 +400,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
         if (startup != null && startup.tick()) {
             startup = null;
         }
-        treeProtocol.tick();
+        treeProtocol.tick(dissemination.isStreaming());
         if (values != null) {
             values.tick();
         }

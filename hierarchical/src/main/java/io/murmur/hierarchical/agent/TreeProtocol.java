@@ -16,10 +16,9 @@ import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.reshape.ReshapeOrders;
 import io.murmur.hierarchical.reshape.SenderChecks;
 import io.murmur.hierarchical.reshape.TreeMerge;
+import io.murmur.hierarchical.spread.LongLinkSchedule;
 import io.murmur.hierarchical.top.SeedHints;
 import io.murmur.hierarchical.top.TopProtocol;
-import io.murmur.hierarchical.tree.Contact;
-import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
@@ -28,7 +27,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,18 +70,18 @@ final class TreeProtocol {
      * Runs once per report interval: maintains the groups that this agent leads, and reports in the lowest one that it
      * does not lead.
      */
-    void tick() {
+    void tick(boolean streaming) {
         if (local.lifecycle().leaving()) {
             return;
         }
         new KnownTerm(local, groups).observeElection();
-        maintain();
+        maintain(streaming);
         if (top != null || duties != null || TopProtocol.isNeeded(groups, reports.reach())) {
             top().tick(reports.reach());
         }
     }
 
-    private void maintain() {
+    private void maintain(boolean streaming) {
         if (orders != null) {
             orders.tick();
         }
@@ -95,7 +93,9 @@ final class TreeProtocol {
         }
         groups.updateMembers();
         summaries.tick();
-        syncWithOtherGroup();
+        if (reports.reach() >= 0) {
+            new LongLinkSchedule(local, groups.tree()).tick(settings.formation().reportNanos(), streaming);
+        }
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership == null || !membership.leads()) {
@@ -121,23 +121,6 @@ final class TreeProtocol {
             groups.retire(level + 1, settings.formation().vanishedNanos());
         }
         reports.report(membership);
-    }
-
-    /** Runs anti-entropy with an agent of another group, to repair what the multicast missed. */
-    private void syncWithOtherGroup() {
-        int known = reports.reach() < 0 ? 0 : groups.tree().directories().size();
-        Directory directory =
-                known == 0 ? null : groups.tree().directory(1 + local.random().nextInt(known));
-        if (directory == null || directory.size() == 0) {
-            return;
-        }
-        List<Contact> nodes =
-                directory.at(local.random().nextInt(directory.size())).nodes();
-        Contact node = nodes.isEmpty() ? null : nodes.get(local.random().nextInt(nodes.size()));
-        Member peer = node == null ? null : local.roster().find(node.id());
-        if (node != null && (peer == null || !peer.status().live())) { // a former peer stays in the roster
-            local.openLink(node.address(), node.id());
-        }
     }
 
     void receive(TreeMessage message, long from, Reply reply) {

@@ -38,6 +38,9 @@ final class Announcements {
     /** The most rounds for which an entry of a stream waits for the multicast. It waits for at least one. */
     private static final int STREAM_DELAY_ROUNDS_MAX = 2;
 
+    /** The further offers of an entry that the multicast did not deliver to this agent. */
+    private static final int MISSED_OFFERS = 8;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Supplier<KnownTree> tree;
@@ -54,7 +57,10 @@ final class Announcements {
         /** The next round; negative while the multicast is still in flight. */
         int round;
 
-        Announcement(Entry entry, int delayRounds) {
+        final boolean missed;
+
+        Announcement(Entry entry, int delayRounds, boolean missed) {
+            this.missed = missed;
             this.entry = entry;
             this.round = -delayRounds;
         }
@@ -103,13 +109,25 @@ final class Announcements {
      * @param delayRounds the number of rounds to wait for the multicast first
      */
     void add(Entry entry, int delayRounds) {
+        add(entry, delayRounds, false);
+    }
+
+    /**
+     * Announces an entry that the multicast did not deliver. Its relays may be withholding it, and so may all members
+     * that should offer it to some peer. It is therefore also offered to random members and nodes.
+     */
+    void addMissed(Entry entry) {
+        add(entry, 0, !rate.isStreaming());
+    }
+
+    private void add(Entry entry, int delayRounds, boolean missed) {
         if (open.isEmpty()) {
             open = new ArrayList<>(1);
         } else if (open.size() >= 2L * settings.announcedMax()) {
             return;
         }
         int delay = rate.isStreaming() ? Math.clamp(delayRounds, 1, STREAM_DELAY_ROUNDS_MAX) : delayRounds;
-        open.add(new Announcement(entry, delay));
+        open.add(new Announcement(entry, delay, missed));
         schedule();
     }
 
@@ -171,8 +189,17 @@ final class Announcements {
             addOtherGroups(route, entries, others);
             addPeers(route, entries, peers);
         });
+        List<Entry> missed = open.stream()
+                .filter(each -> each.missed && each.round == 0)
+                .map(each -> each.entry)
+                .toList();
+        if (!missed.isEmpty()) {
+            addRandomNodes(missed, others);
+            addRandomPeers(missed, peers);
+        }
+        boolean needed = rate.isStreaming() || open.stream().anyMatch(each -> each.missed);
         if (!others.isEmpty() || !peers.isEmpty()) {
-            int contacts = offer(others, budget::maySend) + offer(peers, () -> budget.mayOffer(rate.isStreaming()));
+            int contacts = offer(others, budget::maySend) + offer(peers, () -> budget.mayOffer(needed));
             local.observe(new SpreadEvent.Announced(contacts, open.size()));
         }
     }
@@ -189,6 +216,31 @@ final class Announcements {
             Member peer = peer(roster, seed % others + (long) (before + i) * stride(others));
             if (peer != null) {
                 addOffers(offers, peer.address(), entries);
+            }
+        }
+    }
+
+    /** Adds random members for some missed entries, unless the regular offers reach all of them. */
+    private void addRandomPeers(List<Entry> missed, Map<Address, List<Entry>> offers) {
+        int count = Math.min(MISSED_OFFERS, local.peers() - sum(settings.announcements()));
+        for (int i = 0; i < count; i++) {
+            Member peer = local.randomPeer();
+            if (peer != null) {
+                offers.computeIfAbsent(peer.address(), _ -> new ArrayList<>(missed));
+            }
+        }
+    }
+
+    /** If this agent is a node, adds random nodes of sibling groups at each level for some missed entries. */
+    private void addRandomNodes(List<Entry> missed, Map<Address, List<Entry>> offers) {
+        KnownTree known = tree.get();
+        for (Directory directory : known.directories()) {
+            Descriptor own = known.unit(directory.level() - 1);
+            for (int i = 0; own != null && i < Math.min(MISSED_OFFERS, directory.size() - 1); i++) {
+                Contact other = other(directory, own, local.random().nextLong() >>> 1);
+                if (other != null) {
+                    offers.computeIfAbsent(other.address(), _ -> new ArrayList<>(missed));
+                }
             }
         }
     }

@@ -12,6 +12,8 @@ final class Budget {
     private static final int RESPONSES_DIVISOR = 2;
     /** Redundant traffic stops once 1/n of the limit is used. */
     private static final int REDUNDANT_DIVISOR = 2;
+
+    private static final int SPARE_DIVISOR = 4;
     /** An agent that has sent this many datagrams in an interval is relaying, however high its limit is. */
     private static final int BUSY_DATAGRAMS = 14;
 
@@ -45,11 +47,16 @@ final class Budget {
      * Returns whether another offer may be sent to a member. Many members have the same entry, so a busy agent leaves
      * offers to the others.
      *
-     * @param streaming whether updates are streaming, so that every agent sends many datagrams
+     * @param needed whether to offer it even so: in a stream every agent is busy, and a missed entry may have few holders
      */
-    boolean mayOffer(boolean streaming) {
-        int spare = streaming ? redundant() : Math.min(redundant(), BUSY_DATAGRAMS - limiter.datagrams());
+    boolean mayOffer(boolean needed) {
+        int spare = needed ? redundant() : Math.min(redundant(), BUSY_DATAGRAMS - limiter.datagrams());
         return spare > Math.min(waiting, limiter.payloadsAvailable());
+    }
+
+    /** Returns whether less than a quarter of the limit is used or queued. */
+    boolean isSpare() {
+        return limiter.sent() + waiting < limiter.regularMax() / SPARE_DIVISOR;
     }
 
     /** Returns whether another unsolicited datagram without entries may be sent. */

@@ -17,10 +17,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +41,9 @@ final class Multicast {
     /** The hop count of an entry whose path is unknown. Allows one more hop. */
     private static final int HOPS_UNKNOWN = 254;
 
+    /** The jobs of one sender for an entry and level: this agent's own, and one that failed over to it. */
+    private static final int JOBS_PER_SENDER = 2;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Supplier<KnownTree> tree;
@@ -58,7 +61,7 @@ final class Multicast {
     private long dueNanos = Long.MAX_VALUE;
 
     /** A job that waits for an entry too large to travel with it. */
-    private record Awaited(long key, long version, SpreadMessage.Carry carry) {}
+    private record Awaited(long key, long version, SpreadMessage.Carry carry, long sender) {}
 
     /**
      * Creates the multicast of one agent.
@@ -101,9 +104,9 @@ final class Multicast {
      * Multicasts an entry that arrived from another group outside a multicast. This agent's entire group may lack it,
      * or its entire unit if the sender is in another.
      */
-    void found(Entry entry, int hops, long group) {
+    void found(Entry entry, int hops, long sender, long group) {
         Directory unit = tree.get().directory(1);
-        if (unit != null && unit.find(group) != null) {
+        if (unit == null ? tree.get().member(1, sender) != null : unit.find(group) != null) {
             sendToGroup(entry, hops, 0);
         } else if (tree.get().top() > 0) {
             climb(entry, hops, 1);
@@ -165,22 +168,49 @@ final class Multicast {
             if (message instanceof Message.Push push) {
                 entries++;
                 Entry held = local.state().get(push.entry().key());
-                if (held != null && held.equals(push.entry())) {
+                if (held != null && held.equals(push.entry()) && admits(held, carry, datagram.sender())) {
                     runWithGroupShare(held, push.hops(), carry);
                 }
             } else if (message instanceof Message.Offer offer) {
                 entries++;
-                await(offer, carry);
+                await(offer, carry, datagram.sender());
             }
         }
         local.observe(new SpreadEvent.JobReceived(datagram.sender(), carry.job().level(), entries));
         schedule();
     }
 
+    /**
+     * Returns whether to run a job for an entry that this agent has. Any member can send jobs for old entries, or ever
+     * different ones for a new entry, and each would reach many agents.
+     */
+    private boolean admits(Entry entry, SpreadMessage.Carry carry, long sender) {
+        if (rate.hasJustArrived() || done.contains(fingerprint(entry, carry.job()))) {
+            return true;
+        }
+        if (!rate.isRecent(entry)) {
+            return rate.isCatchingUp() && budget.isSpare();
+        }
+        long source = SplitMix64.mix(entry.hash().prefix(), sender, carry.job().level());
+        return IntStream.range(0, JOBS_PER_SENDER).anyMatch(slot -> isFirst(source + slot));
+    }
+
+    private static long fingerprint(Entry entry, Job job) {
+        return SplitMix64.next(entry.hash().prefix() ^ job.fingerprint());
+    }
+
+    private boolean isFirst(long fingerprint) {
+        boolean first = done.add(fingerprint);
+        if (done.size() > DONE_MAX) {
+            done.removeFirst();
+        }
+        return first;
+    }
+
     /** Handles a job's acknowledgement. */
-    void onAck(SpreadMessage.CarryAck ack) {
+    void onAck(SpreadMessage.CarryAck ack, long from) {
         if (queue != null) {
-            queue.onAck(ack.number());
+            queue.onAck(ack.number(), from);
             release(queue);
         }
     }
@@ -191,13 +221,15 @@ final class Multicast {
         schedule();
     }
 
-    private void await(Message.Offer offer, SpreadMessage.Carry carry) {
+    private void await(Message.Offer offer, SpreadMessage.Carry carry, long sender) {
         Entry held = held(offer.key());
-        if (held != null && held.version() == offer.version()) {
+        if (held == null || held.version() != offer.version()) {
+            awaited.add(new Awaited(offer.key(), offer.version(), carry, sender));
+        } else if (admits(held, carry, sender)) {
             runWithGroupShare(held, HOPS_UNKNOWN, carry);
-        } else {
-            awaited.add(new Awaited(offer.key(), offer.version(), carry));
-            trim(awaited, AWAITED_MAX);
+        }
+        if (awaited.size() > AWAITED_MAX) {
+            Eviction.evictFromHeaviest(awaited, Awaited::sender);
         }
     }
 
@@ -238,10 +270,10 @@ final class Multicast {
     }
 
     private void run(Entry entry, int hops, Job job) {
-        if (!done.add(SplitMix64.next(entry.hash().prefix() ^ job.fingerprint()))) {
+        if (!isFirst(fingerprint(entry, job))) {
             return;
         }
-        trim(done, DONE_MAX);
+
         if (job.level() == 0) {
             members(entry, hops, job);
             return;
@@ -251,14 +283,6 @@ final class Multicast {
             groups(entry, hops, job, new Positions(directory, settings, entry));
         } else {
             delegate(entry, hops, job);
-        }
-    }
-
-    private static void trim(Collection<?> oldestFirst, int max) {
-        while (oldestFirst.size() > max) {
-            Iterator<?> oldest = oldestFirst.iterator();
-            oldest.next();
-            oldest.remove();
         }
     }
 

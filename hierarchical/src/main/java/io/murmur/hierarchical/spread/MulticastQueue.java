@@ -211,7 +211,7 @@ final class MulticastQueue {
         DatagramWriter datagram = local.open(to.address());
         SpreadMessage.Carry carry = batch.target.carry();
         if (carry != null) {
-            batch.number = batch.attempts == 0 ? ++number : batch.number;
+            batch.number = batch.attempts == 0 ? (int) local.host().nonce(++number) : batch.number;
             datagram.extension(SpreadCodec.write(
                     new SpreadMessage.Carry(batch.number, carry.job(), carry.copy(), carry.copies())));
         }
@@ -260,14 +260,15 @@ final class MulticastQueue {
     }
 
     /**
-     * Handles an acknowledgement. It may be for any attempt, and may arrive while the job is queued for retransmission.
+     * Handles an acknowledgement. It may come from the recipient of any attempt, and may arrive while the job is queued for retransmission.
      */
-    void onAck(int acked) {
+    void onAck(int acked, long from) {
         boolean awaited = false;
         for (LinkedHashMap<Integer, OutgoingBatch> sameBackoff : unacknowledged) {
-            awaited |= sameBackoff.remove(acked) != null;
+            OutgoingBatch batch = sameBackoff.get(acked);
+            awaited |= batch != null && batch.wasSentTo(from) && sameBackoff.remove(acked, batch);
         }
-        if (!awaited && waiting.removeIf(batch -> batch.attempts > 0 && batch.number == acked)) {
+        if (!awaited && waiting.removeIf(batch -> batch.number == acked && batch.wasSentTo(from))) {
             relayed = (int) waiting.stream().filter(OutgoingBatch::isRelayed).count();
             updateBudget();
         }

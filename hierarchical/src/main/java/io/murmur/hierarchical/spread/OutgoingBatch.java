@@ -20,7 +20,7 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     private final List<Load> loads = new ArrayList<>(1);
     private final long sequence;
     private int bytes;
-    /** The job's sequence number, the same for every attempt. */
+    /** The job's number, the same for every attempt. */
     int number;
 
     /** In a stream, the time until which the batch waits for more entries. */
@@ -107,6 +107,16 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     public int compareTo(OutgoingBatch other) {
         int order = Integer.compare(other.level(), level());
         return order != 0 ? order : Long.compare(sequence, other.sequence);
+    }
+
+    /** Returns whether an agent was the recipient of one of the attempts so far. */
+    boolean wasSentTo(long agent) {
+        for (int attempt = 0; attempt < attempts; attempt++) {
+            if (target.at(attempt).id() == agent) {
+                return true;
+            }
+        }
+        return false;
     }
 
     List<Load> loads() {

@@ -14,13 +14,16 @@ import java.util.Map;
 
 /**
  * Tracks offers of entries that this agent lacks, because an offer may never be repeated. If an entry has not arrived
- * by the timeout, requests it from the peers that offered it, as the send limit allows. New offers are ignored when the
- * table is full.
+ * by the timeout, requests it from the peers that offered it, as the send limit allows. A flood of offers from one
+ * peer displaces only its own.
  */
 final class PendingOffers {
-    private static final int MAX = 256;
-    /** The maximum number of peers tracked per entry. */
-    private static final int PEERS_MAX = 3;
+    private static final int MAX = 512;
+
+    /** In a full table, a peer with fewer offers than this displaces another's. */
+    private static final int GUARANTEED = 8;
+    /** The peers that are tried first for an entry. They may all withhold it, so any other is tried once, later. */
+    private static final int PEERS_FIRST = 3;
     /** The maximum number of requests per peer and entry. */
     private static final int REQUESTS_MAX = 2;
 
@@ -63,15 +66,30 @@ final class PendingOffers {
      * @param requested whether the caller is already requesting the entry from this peer
      */
     void add(Message.Offer offer, Address peer, boolean requested) {
-        long known = open.stream().filter(each -> each.isOf(offer)).count();
-        if (known >= PEERS_MAX || open.size() >= MAX) {
-            return;
+        int known = 0;
+        int ofPeer = 0;
+        for (Offer each : open) {
+            boolean same = each.peer.equals(peer);
+            if (same && each.isOf(offer)) {
+                return;
+            }
+            known += each.isOf(offer) ? 1 : 0;
+            ofPeer += same ? 1 : 0;
+        }
+        if (open.size() >= MAX) {
+            if (ofPeer >= GUARANTEED) {
+                return;
+            }
+            Eviction.evictFromHeaviest(open, Offer::peer);
         }
         if (open.isEmpty()) {
-            open = new ArrayList<>(PEERS_MAX);
+            open = new ArrayList<>(PEERS_FIRST);
             schedule(timeoutNanos);
         }
-        open.add(new Offer(offer.key(), offer.version(), peer, requested ? 1 : 0, local.nowNanos() + timeoutNanos));
+        boolean first = known < PEERS_FIRST;
+        int requests = first && !requested ? 0 : REQUESTS_MAX - 1;
+        open.add(new Offer(
+                offer.key(), offer.version(), peer, requests, local.nowNanos() + (first ? 1 : 2) * timeoutNanos));
     }
 
     private void schedule(long delayNanos) {

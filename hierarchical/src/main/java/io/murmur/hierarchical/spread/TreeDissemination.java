@@ -30,6 +30,9 @@ public final class TreeDissemination implements Dissemination {
     /** The hop count of an entry that arrived by repair or on request. */
     private static final int HOPS_UNKNOWN = 255;
 
+    /** An entry that is older than this many travel times arrives because this agent was away. */
+    private static final int MISSED_TRAVELS = 2;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final long intervalNanos;
@@ -68,7 +71,7 @@ public final class TreeDissemination implements Dissemination {
         switch (message) {
             case null -> local.observe(new SpreadEvent.Rejected(datagram.sender()));
             case SpreadMessage.Carry carry -> multicast().receive(carry, datagram, reply);
-            case SpreadMessage.CarryAck carried -> multicast().onAck(carried);
+            case SpreadMessage.CarryAck carried -> multicast().onAck(carried, datagram.sender());
         }
     }
 
@@ -94,15 +97,21 @@ public final class TreeDissemination implements Dissemination {
         if (!usesMulticast(entry)) {
             return false;
         }
+        rate().recordArrival(entry);
+        long ageNanos = (local.nowMillis() - Version.millis(entry.version())) * NANOS_PER_MILLI;
         if (hops < HOPS_UNKNOWN) { // catching up does not reflect the swarm's write rate
             rate().record(relayedBytes(entry));
-        } else if (local.nowMillis() - Version.millis(entry.version()) > travelNanos() / NANOS_PER_MILLI) {
+        } else if (ageNanos > travelNanos()) {
             rate().recordOverdue();
         }
-        announcements().add(entry, Math.max(0, roundsToAll() - hops));
         boolean awaited = multicast != null && multicast.arrived(entry, hops);
+        if (hops == HOPS_UNKNOWN && OutgoingBatch.fits(entry) && ageNanos < MISSED_TRAVELS * travelNanos()) {
+            announcements().addMissed(entry);
+        } else {
+            announcements().add(entry, Math.max(0, roundsToAll() - hops));
+        }
         if (!awaited && datagram.group() != local.group() && !Family.isIn(datagram)) {
-            multicast().found(entry, hops, datagram.group());
+            multicast().found(entry, hops, datagram.sender(), datagram.group());
         }
         return true;
     }
@@ -198,6 +207,11 @@ public final class TreeDissemination implements Dissemination {
     @Override
     public boolean isSpreading() {
         return announcements != null && !rate().isBehindStream();
+    }
+
+    /** Returns whether updates are so frequent that states always differ. */
+    public boolean isStreaming() {
+        return rate != null && rate.isStreaming();
     }
 
     /** Returns whether an entry is multicast: along a tree, or within a group too large for direct push. */

@@ -2,6 +2,8 @@ package io.murmur.hierarchical.spread;
 
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendBudget;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Version;
 
 /**
  * Estimates the swarm's write rate. Every agent receives every update, so each can detect by itself whether updates are
@@ -20,10 +22,17 @@ final class UpdateRate {
     /** The bytes on the wire for each byte of an entry, with the headers of its share of a datagram. */
     private static final double WIRE_FACTOR = 1.25;
 
+    /** The time in which all attempts of a job arrive. */
+    private static final long RECENT_MILLIS = 4_000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
     private final AgentContext local;
     private long updatesUntilNanos = Long.MIN_VALUE;
     private long backlogUntilNanos = Long.MIN_VALUE;
     private long behindUntilNanos = Long.MIN_VALUE;
+    private long arrivalNanos = Long.MIN_VALUE;
+    private long catchingUpUntilNanos = Long.MIN_VALUE;
 
     UpdateRate(AgentContext local) {
         this.local = local;
@@ -50,6 +59,27 @@ final class UpdateRate {
     /** Returns whether updates are so frequent that waiting for the next ones saves many datagrams. */
     boolean isStreaming() {
         return updatesUntilNanos > local.nowNanos() + intervalNanos();
+    }
+
+    /** Records that a new entry has arrived, by any path. */
+    void recordArrival(Entry entry) {
+        arrivalNanos = local.nowNanos();
+        catchingUpUntilNanos = isRecent(entry) ? catchingUpUntilNanos : arrivalNanos + RECENT_MILLIS * NANOS_PER_MILLI;
+    }
+
+    /** Returns whether the jobs of an entry's first multicast may still arrive. */
+    boolean isRecent(Entry entry) {
+        return local.nowMillis() - Version.millis(entry.version()) < RECENT_MILLIS;
+    }
+
+    /** Returns whether an old entry has arrived lately, as after a partition, so that jobs for old entries are due. */
+    boolean isCatchingUp() {
+        return local.nowNanos() < catchingUpUntilNanos;
+    }
+
+    /** Returns whether a new entry has arrived at the time of the current input. */
+    boolean hasJustArrived() {
+        return arrivalNanos == local.nowNanos();
     }
 
     /** Records that repair delivered an update that the multicast should have delivered long ago. */

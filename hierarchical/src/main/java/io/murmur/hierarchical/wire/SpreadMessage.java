@@ -8,7 +8,7 @@ public sealed interface SpreadMessage {
      * Instructs the receiver to forward the entries of this datagram to the part of a unit that the job specifies. A
      * receiver that is a node of one of the unit's groups also covers its share of that group.
      *
-     * @param number the sender's sequence number, echoed in the acknowledgement
+     * @param number chosen by the sender, and echoed in the acknowledgement
      * @param copy which of the copies for the receiver's group this is, 0..copies-1
      * @param copies how many nodes of the receiver's group get a copy; 0 if the receiver covers no group
      */

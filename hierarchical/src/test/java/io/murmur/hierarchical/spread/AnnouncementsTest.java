@@ -97,6 +97,20 @@ class AnnouncementsTest {
     }
 
     @Test
+    void anEntryThatTheMulticastMissedIsOfferedMoreWidely() {
+        MulticastFixture stage = new MulticastFixture(0, MEMBERS);
+        Announcements announcements = new Announcements(
+                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, stage.rate, MulticastFixture.TIMER);
+        announcements.addMissed(stage.hold(stage.entry("one", 0)));
+        stage.run(Swarm.SECOND, announcements::fire);
+        long recipients = stage.host.takeSent().stream()
+                .map(RecordingHost.Sent::to)
+                .distinct()
+                .count();
+        assertTrue(recipients > 10, recipients + " recipients");
+    }
+
+    @Test
     void aSupersededEntryIsNotAnnounced() {
         MulticastFixture stage = new MulticastFixture(0, MEMBERS);
         Announcements announcements = new Announcements(

@@ -10,6 +10,7 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.SpreadMessage;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -26,7 +27,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MulticastTest {
     private static final int MEMBERS = 100;
@@ -49,10 +54,17 @@ class MulticastTest {
     }
 
     private void hear(int from, SpreadMessage.Carry carry, Entry... entries) {
+        receive(
+                from,
+                carry,
+                Stream.of(entries)
+                        .map(entry -> new Message.Push(1, stage.hold(entry)))
+                        .toList());
+    }
+
+    private void receive(int from, SpreadMessage.Carry carry, List<? extends Message> updates) {
         List<Message> messages = new ArrayList<>(List.of(MulticastFixture.wrapped(carry)));
-        for (Entry entry : entries) {
-            messages.add(new Message.Push(1, stage.hold(entry)));
-        }
+        messages.addAll(updates);
         Bytes bytes = Datagram.from(Swarm.member(from).id(), messages.toArray(Message[]::new))
                 .encoded();
         DatagramReader reader = new DatagramReader(Tools.decoder(new Hasher()));
@@ -285,16 +297,73 @@ class MulticastTest {
         multicast.spread(stage.hold(stage.entry("key", 0)));
         List<RecordingHost.Sent> first = run(1);
         run(250);
-        first.forEach(sent -> numbers(sent).forEach(number -> multicast.onAck(new SpreadMessage.CarryAck(number))));
+        first.forEach(sent -> numbers(sent).forEach(number -> acknowledge(number, sent.to())));
         assertEquals(0, run(10_000).size());
+    }
+
+    private void acknowledge(int number, Address from) {
+        int agent = IntStream.range(0, 500)
+                .filter(index -> Swarm.address(index).equals(from))
+                .findFirst()
+                .orElseThrow();
+        multicast.onAck(new SpreadMessage.CarryAck(number), Swarm.member(agent).id());
+    }
+
+    @Test
+    void onlyItsRecipientCanAcknowledgeAJob() {
+        multicast.spread(stage.hold(stage.entry("key", 0)));
+        List<Integer> first = numbersOf(run(1));
+        first.forEach(number -> acknowledge(number, Swarm.address(400)));
+        assertTrue(numbersOf(run(1_000)).containsAll(first));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, -60_000})
+    void aFloodOfJobsForOneEntryDoesNotFillTheQueue(long millis) {
+        Entry replayed = stage.entry("replayed", millis);
+        for (int step = 1; step <= 200; step++) {
+            hear(401, new SpreadMessage.Carry(step, new Job(0, 0, step), 0, 0), replayed);
+        }
+        assertTrue(multicast.ready());
+        long jobs =
+                numbersOf(carrying(replayed, run(10_000))).stream().distinct().count();
+        assertTrue(millis < 0 ? jobs == 0 : jobs > 0 && jobs <= 2L * stage.settings.fanout(), jobs + " jobs");
+    }
+
+    @Test
+    void anAgentThatIsCatchingUpRunsJobsForOldEntries() {
+        Entry old = stage.entry("old", -60_000);
+        stage.rate.recordArrival(old);
+        run(100);
+        hear(new Job(0, 1, NODES), old);
+        assertEquals(places(1), covered(carrying(old, run(1))));
+    }
+
+    @Test
+    void aJobForwardsNoEntryThatWasNotApplied() {
+        Entry refused = stage.entry("refused", 0);
+        receive(400, new SpreadMessage.Carry(0, new Job(0, 1, NODES), 0, 0), List.of(new Message.Push(1, refused)));
+        assertEquals(0, pushes(run(1_000)));
+    }
+
+    @Test
+    void aFloodOfOfferedJobsDoesNotDisplaceAnother() {
+        Entry entry = stage.entry("large", 0);
+        SpreadMessage.Carry carry = new SpreadMessage.Carry(0, new Job(0, 1, NODES), 0, 0);
+        receive(400, carry, List.of(new Message.Offer(entry.key().prefix(), entry.version(), entry.owner())));
+        for (int key = 0; key < 1_000; key++) {
+            receive(401, carry, List.of(new Message.Offer(key, entry.version(), 1)));
+        }
+        assertTrue(multicast.arrived(stage.hold(entry), 1));
     }
 
     /** Otherwise a late acknowledgement of one job would complete another. */
     @Test
     void jobNumbersAreNotReusedAfterAnIdlePeriod() {
         multicast.spread(stage.hold(stage.entry("first", 0)));
-        List<Integer> first = numbersOf(run(1));
-        first.forEach(number -> multicast.onAck(new SpreadMessage.CarryAck(number)));
+        List<RecordingHost.Sent> jobs = run(1);
+        List<Integer> first = numbersOf(jobs);
+        jobs.forEach(sent -> numbers(sent).forEach(number -> acknowledge(number, sent.to())));
         run(10_000);
         multicast.spread(stage.hold(stage.entry("second", 10_000)));
         List<Integer> second = numbersOf(run(1));

@@ -34,7 +34,7 @@ class PendingOffersTest {
     }
 
     private void offeredByAll(boolean requested) {
-        for (int peer = 1; peer < 9; peer++) {
+        for (int peer = 1; peer <= 3; peer++) {
             offer(peer, requested);
         }
     }
@@ -54,6 +54,26 @@ class PendingOffersTest {
         assertEquals(List.of(), requested(0.4));
         assertEquals(List.of(Swarm.address(1), Swarm.address(2), Swarm.address(3)), requested(0.2));
         assertEquals(List.of(), requested(5));
+    }
+
+    @Test
+    void peersThatOfferFirstAndWithholdCannotKeepOthersFromBeingAsked() {
+        offeredByAll(true);
+        offeredByAll(true);
+        offer(4, false);
+        assertEquals(3, requested(0.6).size());
+        assertEquals(List.of(Swarm.address(4)), requested(5));
+    }
+
+    @Test
+    void aFloodOfOffersDoesNotDisplaceAnother() {
+        for (int key = 0; key < 2_000; key++) {
+            pending.add(new Message.Offer(key, 1, 1), Swarm.address(1), true);
+            if (key == 1_000) {
+                offer(2, false);
+            }
+        }
+        assertTrue(requested(3).contains(Swarm.address(2)));
     }
 
     @Test

@@ -183,7 +183,7 @@ public final class Repair {
         }
         boolean requested =
                 request(reply, message.key(), message.version(), local.group() == 0 ? 1 : REQUESTS_IN_GROUP);
-        if (reply.reach() == Scope.GROUP) {
+        if (reply.reach() == Scope.GROUP || !requested) {
             dissemination.offered(message, reply.to(), requested);
         }
     }
