@@ -43,7 +43,7 @@ public final class AgentContext {
     /** Null until there is any wall-clock information. Until then, input time serves as the wall clock. */
     private @Nullable ClockSkew clockSkew;
 
-    /** Null until the first long link is opened. */
+    /** Null while no long link is open. */
     private @Nullable LongLinks links;
 
     /** Null until an entry arrives with a creation context. */
@@ -429,6 +429,10 @@ public final class AgentContext {
 
     /** Completes a long link. Returns its duration in nanoseconds, or -1 if no such link is open. */
     public long closeLink(int exchange, long peer) {
-        return links == null ? -1 : links.close(exchange, peer, nowNanos);
+        long duration = links == null ? -1 : links.close(exchange, peer, nowNanos);
+        if (duration >= 0 && links != null && links.isEmpty()) {
+            links = null;
+        }
+        return duration;
     }
 }

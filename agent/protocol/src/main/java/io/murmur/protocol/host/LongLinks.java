@@ -1,5 +1,7 @@
 package io.murmur.protocol.host;
 
+import java.util.Arrays;
+
 /** Tracks an agent's most recent long links: the exchanges that it opened with agents of other groups. */
 final class LongLinks {
     private static final int OPEN_MAX = 8;
@@ -19,6 +21,10 @@ final class LongLinks {
         peers[slot] = peer;
         openedNanos[slot] = nowNanos;
         return exchanges[slot];
+    }
+
+    boolean isEmpty() {
+        return Arrays.stream(peers).allMatch(peer -> peer == 0);
     }
 
     /** Records a response. Returns the round-trip time in nanoseconds, or -1 if no such exchange is open. */
