@@ -41,6 +41,10 @@ record TreeInbox(
 
     void onTreeMessage(Bytes body, DatagramReader datagram, Reply reply) {
         TreeMessage message = TreeCodec.read(body);
+        if (message instanceof TreeMessage.Order order) {
+            reply.flush(); // checking the order may send requests
+            message = order.signed(TreeCodec.signatureBefore(body, datagram));
+        }
         if (message == null) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.group.GroupPolls;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
@@ -142,12 +143,29 @@ final class TreeProtocol {
             case TreeMessage.CountResponse counted -> counting().receive(counted, from);
             case TreeMessage.CountRedirect pointer -> counting().receive(pointer, from);
             case TreeMessage.AddressList addresses -> onAddressList(addresses, from);
+            case TreeMessage.OrderSignature _ -> {} // read with its order
+            case TreeMessage.GroupRequest request -> GroupPolls.respond(groups, request, reply);
+            case TreeMessage.GroupResponse response -> onGroupResponse(response, from, reply);
+        }
+    }
+
+    /** Resumes the handling of a message that waited for this confirmation. */
+    private void onGroupResponse(TreeMessage.GroupResponse response, long from, Reply reply) {
+        reply.flush();
+        groups.heardFrom(from, response.group());
+        for (GroupPolls.Claim claim : groups.onResponse(response, from)) {
+            switch (claim.message()) {
+                case TreeMessage.Report report -> reports.record(report, claim.claimant());
+                case TreeMessage.Discovery discovery -> merge().reconcile(discovery, claim.claimant());
+                case TreeMessage.Order order -> receive(order, claim.claimant(), reply);
+                case null, default -> {}
+            }
         }
     }
 
     private void onReport(TreeMessage.Report report, long from, Reply reply) {
         TreeEvent.Reason rejection = reports.receive(groups.of(report.group()), report, from, reply);
-        if (rejection == null && groups.losses() != null) {
+        if (rejection == null && groups.losses() != null && reports.isListed(report, from)) {
             top().onReport(report, from, reply);
         }
         accepts(rejection == null || redirectIfDissolved(report.group(), from, reply) ? null : rejection, from);
@@ -163,8 +181,10 @@ final class TreeProtocol {
 
     /** Handles an order to split one of this agent's groups. */
     private void onSplit(TreeMessage.Split founding, long from) {
-        if (!hasLeftDissolved(founding.group()) && accepts(checks.validate(founding, from), from)) {
-            orders().receive(founding);
+        if (!hasLeftDissolved(founding.group())
+                && accepts(checks.validate(founding, from), from)
+                && checks.authorise(founding, from) instanceof TreeMessage.Split order) {
+            orders().receive(order);
         }
     }
 
@@ -193,8 +213,8 @@ final class TreeProtocol {
         LocalGroup membership = groups.of(merger.group());
         if (membership != null && checks.isParentLeader(membership, from)) {
             orders().merge(membership, merger.into());
-        } else {
-            orders().receive(merger);
+        } else if (checks.authorise(merger, from) instanceof TreeMessage.Merge order) {
+            orders().receive(order);
         }
     }
 

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.election;
 
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * stays within the configured bound.
  */
 public final class Election {
+    /** A term at most this far above the member's own is accepted even if it exceeds the host's limit. */
+    private static final int TERMS_AHEAD = 16;
+
     private final ElectionContext context;
 
     /**
@@ -55,7 +59,7 @@ public final class Election {
         context.nowNanos = nowNanos;
         ElectionRejection rejection = validate(from, message);
         if (rejection == null) {
-            dispatch(from, message);
+            admit(from, message);
             return;
         }
         context.reject(from, message, rejection);
@@ -74,7 +78,7 @@ public final class Election {
         if (message.group() != context.group) {
             return ElectionRejection.FOREIGN_GROUP;
         }
-        if (!context.knows(from)) {
+        if (!context.knows(from) && !(message instanceof ElectionMessage.LeaderRequest)) {
             return ElectionRejection.STRANGER;
         }
         if (message instanceof ElectionMessage.Relayable circular && circular.origin() != from) {
@@ -84,6 +88,40 @@ public final class Election {
             return circular.slice().isEmpty() ? null : ElectionRejection.SECOND_HAND;
         }
         return null;
+    }
+
+    private void admit(long from, ElectionMessage message) {
+        if (!isAttainable(message)) {
+            context.host.refuse(from, Refusal.TERM);
+            return;
+        }
+        ElectionGuard guard = context.guard();
+        ElectionMessage admitted = guard == null ? message : guard.admit(from, message);
+        if (admitted != null) {
+            dispatch(from, admitted);
+        }
+    }
+
+    /** Returns whether elections can have reached the term that a message could make this member adopt. */
+    private boolean isAttainable(ElectionMessage message) {
+        long term = switch (message) {
+            case ElectionMessage.PreVoteResponse response -> response.ownTerm();
+            case ElectionMessage.VoteResponse response -> response.ownTerm();
+            default -> message.term();
+        };
+        boolean ofLeader = message instanceof ElectionMessage.Heartbeat
+                || message instanceof ElectionMessage.Signature
+                || message instanceof ElectionMessage.LeaderRequest
+                || message instanceof ElectionMessage.LeaderResponse
+                || (message instanceof ElectionMessage.Vote vote && vote.origin() == leader());
+        return term - context.term() <= TERMS_AHEAD || context.host.isAttainable(term, ofLeader);
+    }
+
+    private void respond(long to) {
+        GrantedLease lease = context.followed.lease;
+        long holder = context.nowNanos < lease.untilNanos() ? lease.holder() : HardState.NO_MEMBER;
+        long leader = state() == ElectionState.LEADER ? context.id : holder;
+        context.send(to, new ElectionMessage.LeaderResponse(context.group, Math.max(1, term()), leader));
     }
 
     private void dispatch(long from, ElectionMessage message) {
@@ -104,6 +142,10 @@ public final class Election {
             case ElectionMessage.HeartbeatAcks acks -> role.onHeartbeatAcks(from, acks);
             case ElectionMessage.Transfer transfer -> role.onTransfer(transfer);
             case ElectionMessage.Removal removal -> role.onRemoval(from, removal);
+            case ElectionMessage.Signature signature -> context.signatures().receive(from, signature);
+            case ElectionMessage.HeartbeatRequest request -> role.onHeartbeatRequest(from, request);
+            case ElectionMessage.LeaderRequest _ -> respond(from);
+            case ElectionMessage.LeaderResponse response -> context.reject(from, response, ElectionRejection.UNASKED);
         }
     }
 
@@ -186,6 +228,11 @@ public final class Election {
     /** Returns the leader of the current term, or {@link HardState#NO_MEMBER} if none is known. */
     public long leader() {
         return context.followed.leader();
+    }
+
+    /** Returns the last leader that this member followed or was since it started, or {@link HardState#NO_MEMBER}. */
+    public long lastLeader() {
+        return context.followed.last();
     }
 
     /** Returns whether this member is the leader, or has granted the leader a lease that has not expired. */

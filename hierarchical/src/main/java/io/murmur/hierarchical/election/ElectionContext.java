@@ -46,6 +46,11 @@ final class ElectionContext {
     /** Whether a newer configuration excludes this member. Reset by the next heartbeat. */
     private boolean removed;
 
+    /** Null unless the host proves senders. */
+    private @Nullable ElectionGuard guard;
+    /** Null until this member signs a message or receives a signature. */
+    private @Nullable RelaySignatures signatures;
+
     private int attempt;
     private long tokens;
     private long timerToken;
@@ -87,6 +92,7 @@ final class ElectionContext {
         boolean founds = configuration.first() != HardState.NO_MEMBER && !isInitialCandidate();
         long boundNanos = ranBefore || founds ? settings.leaseNanos() : 0;
         followed.lease.grant(ranBefore ? HardState.NO_MEMBER : configuration.first(), startedNanos + boundNanos);
+        guard = host.provesSenders() ? new ElectionGuard(this) : null;
         enter(new Follower(this));
     }
 
@@ -118,6 +124,39 @@ final class ElectionContext {
 
     Voter voter() {
         return new Voter(this);
+    }
+
+    /** Returns the guard against lying members, or null while a liar could use any member's id. */
+    @Nullable
+    ElectionGuard guard() {
+        if (guard == null && host.provesSenders()) {
+            guard = new ElectionGuard(this);
+        }
+        return guard;
+    }
+
+    RelaySignatures signatures() {
+        if (signatures == null) {
+            signatures = new RelaySignatures(this);
+        }
+        return signatures;
+    }
+
+    /** Returns the signature that must precede a message, or null. */
+    ElectionMessage.@Nullable Signature signatureOf(ElectionMessage message) {
+        if (!(message instanceof ElectionMessage.Relayable relayable)) {
+            return null;
+        }
+        boolean own = relayable.origin() == id && !relayable.slice().isEmpty();
+        return own ? signatures().sign(relayable) : signatures == null ? null : signatures.forwarded(relayable);
+    }
+
+    /**
+     * Returns whether the other members' leases reserve the election for this one: it is the initial candidate of a
+     * new group, or a leader that has just started to campaign again.
+     */
+    boolean isIncumbent() {
+        return followed.lease.holder() == id && nowNanos < followed.lease.untilNanos() + settings.leaseNanos();
     }
 
     int nextAttempt() {
@@ -210,6 +249,9 @@ final class ElectionContext {
         } else {
             followed.fire(token);
             queue.fire(token);
+            if (guard != null) {
+                guard.fire(token);
+            }
         }
     }
 

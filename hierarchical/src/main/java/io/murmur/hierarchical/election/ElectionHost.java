@@ -1,6 +1,8 @@
 package io.murmur.hierarchical.election;
 
 import io.murmur.hierarchical.wire.ElectionMessage;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.wire.Bytes;
 
 /**
  * The network, timers and storage of an election. Called only from within a call on the election, on the same thread.
@@ -13,6 +15,37 @@ public interface ElectionHost {
      * @return false if the send limit is reached
      */
     boolean send(long to, ElectionMessage message);
+
+    /** Sends a message after its origin's signature, if possible in one datagram. */
+    default boolean send(long to, ElectionMessage message, ElectionMessage.Signature signature) {
+        return send(to, signature) && send(to, message);
+    }
+
+    /** Returns whether the sender of every message is authentic. The election then guards against lying members. */
+    default boolean provesSenders() {
+        return false;
+    }
+
+    /** Signs a statement in this member's name. Returns no bytes if the host has no key. */
+    default Bytes sign(byte[] statement) {
+        return Bytes.NONE;
+    }
+
+    default boolean isSigned(byte[] statement, long signer, Bytes signature) {
+        return false;
+    }
+
+    /**
+     * Returns whether elections can have reached a term by now.
+     *
+     * @param ofLeader whether a leader claims the term. Its limit is higher, so that it can exceed any member's term
+     */
+    default boolean isAttainable(long term, boolean ofLeader) {
+        return true;
+    }
+
+    /** Reports a message that honest members rarely or never send. */
+    default void refuse(long member, Refusal reason) {}
 
     /**
      * Fires {@code token} once, after {@code delayNanos} on this member's clock. Timers cannot be cancelled; the

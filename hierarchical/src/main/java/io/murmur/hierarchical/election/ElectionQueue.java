@@ -57,6 +57,16 @@ final class ElectionQueue {
         }
     }
 
+    /** Returns whether messages are waiting. */
+    boolean isFull() {
+        return waiting != null;
+    }
+
+    /** Returns whether two thirds of the limit are used. The rest is reserved for heartbeats and acknowledgements. */
+    boolean isBusy() {
+        return isFull() || !hasCapacity() || sent >= DATAGRAMS_MAX * 2 / 3;
+    }
+
     /** Drops this member's queued vote requests and heartbeats, which a new role or round supersedes. */
     void withdraw() {
         if (waiting != null) {
@@ -108,7 +118,9 @@ final class ElectionQueue {
     }
 
     private boolean dispatch(long to, ElectionMessage message) {
-        boolean accepted = context.host.send(to, message);
+        ElectionMessage.Signature signature = context.signatureOf(message);
+        boolean accepted =
+                signature == null ? context.host.send(to, message) : context.host.send(to, message, signature);
         if (accepted) {
             if (sent == sentNanos.length) {
                 sentNanos = Arrays.copyOf(sentNanos, Math.clamp(2L * sent, 1, DATAGRAMS_MAX));

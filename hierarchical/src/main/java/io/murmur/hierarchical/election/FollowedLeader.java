@@ -16,6 +16,9 @@ final class FollowedLeader {
 
     private final ElectionContext context;
     private long leader = HardState.NO_MEMBER;
+    /** The last leader that this member followed or was since it started, in any term. */
+    private long last = HardState.NO_MEMBER;
+
     /** Whether the term's leader has transferred leadership, which voids its heartbeats. */
     private boolean transferred;
 
@@ -31,6 +34,10 @@ final class FollowedLeader {
         return leader;
     }
 
+    long last() {
+        return last;
+    }
+
     /** Resets for a new term. A lease that was already granted remains binding. */
     void reset() {
         leader = HardState.NO_MEMBER;
@@ -41,6 +48,7 @@ final class FollowedLeader {
     /** Follows the leader of an {@link ElectedTerm}. */
     void assume(long elected, Ids successors) {
         leader = elected;
+        last = elected;
         deputies = successors;
         if (elected != context.id) {
             lease.grant(elected, context.nowNanos + context.settings.leaseNanos());
@@ -50,6 +58,7 @@ final class FollowedLeader {
     /** Records that this member won the current term. */
     void lead() {
         leader = context.id;
+        last = leader;
         context.failures = 0;
     }
 
@@ -73,7 +82,7 @@ final class FollowedLeader {
         if (currentTerm && leader != HardState.NO_MEMBER && leader != heartbeat.origin()) {
             return ElectionRejection.SECOND_LEADER;
         }
-        if (currentTerm && heartbeat.round() < round) {
+        if (currentTerm && heartbeat.round() < round && trustsRounds()) {
             return ElectionRejection.STALE_ROUND;
         }
         if (heartbeat.leaseNanos() > context.settings.leaseNanos()) {
@@ -109,7 +118,12 @@ final class FollowedLeader {
      * Returns whether this round's lease is already granted. The acknowledgement may have been lost, so it is repeated.
      */
     private boolean isDuplicate(ElectionMessage.Heartbeat heartbeat) {
-        return heartbeat.term() == context.term() && heartbeat.round() == round;
+        return heartbeat.term() == context.term() && heartbeat.round() == round && trustsRounds();
+    }
+
+    /** A relay can forge a round. Ignoring rounds only extends leases, which is safe. */
+    private boolean trustsRounds() {
+        return context.guard() == null;
     }
 
     /** Adopts the leader's term, deputies and configuration. */
@@ -124,6 +138,7 @@ final class FollowedLeader {
         context.deferredVote = null;
         if (leader != heartbeat.origin()) {
             leader = heartbeat.origin();
+            last = leader;
             deputies = deputies.without(leader);
             context.host.observe(new ElectionEvent.Followed(context.term(), leader));
         }

@@ -27,6 +27,11 @@ final class GrantedLease {
         return member != HardState.NO_MEMBER && member == holder && nowNanos < untilNanos;
     }
 
+    /** Returns the member that holds the lease or last held it. */
+    long holder() {
+        return holder;
+    }
+
     long untilNanos() {
         return untilNanos;
     }

@@ -71,6 +71,19 @@ final class HeartbeatRounds {
         }
     }
 
+    /** Sends the current round's heartbeat directly to a follower that has the configuration with this number. */
+    void repeat(FollowerProgress follower, int number) {
+        HeartbeatRound round = find(count);
+        if (round != null) {
+            context.send(
+                    follower.id,
+                    heartbeat(
+                            round,
+                            Slice.NONE,
+                            number != round.configuration.stamp().number()));
+        }
+    }
+
     /** Replaces relays that have not responded. */
     void replaceRelays() {
         HeartbeatRound round = find(count);

@@ -161,7 +161,9 @@ final class Leader implements Role {
         if (context.standby) {
             return followers.outranking(tenured ? 0 : 1, recentNanos());
         }
-        return tenured
+        // a priority cannot be verified, so only a leader that prefers not to lead believes it
+        boolean yields = context.guard() == null || context.priority() < ElectionMessage.PRIORITY_MAX / 2;
+        return tenured && yields
                 ? followers.outranking(context.priority() + context.settings.handOverMargin(), recentNanos())
                 : HardState.NO_MEMBER;
     }
@@ -199,7 +201,7 @@ final class Leader implements Role {
         } else if (ack.term() < term) {
             context.reject(from, ack, ElectionRejection.STALE_TERM);
         } else if (ack.term() > term) {
-            campaignAgain(Math.min(ack.term() + 1, ElectionMessage.TERM_MAX));
+            onHigherTerm(from, ack);
         } else {
             follower.acknowledged(round.sentNanos, number(ack.stamp()), ack.priority());
             renew(round.sentNanos);
@@ -225,6 +227,26 @@ final class Leader implements Role {
         }
     }
 
+    private void onHigherTerm(long from, ElectionMessage.HeartbeatAck ack) {
+        ElectionGuard guard = context.guard();
+        if (guard == null || guard.mayForceElection(from)) {
+            campaignAgain(Math.min(ack.term() + 1, ElectionMessage.TERM_MAX));
+        } else {
+            context.reject(from, ack, ElectionRejection.LEASE);
+        }
+    }
+
+    @Override
+    public void onHeartbeatRequest(long from, ElectionMessage.HeartbeatRequest request) {
+        FollowerProgress follower = followers.find(from);
+        if (follower == null) {
+            context.reject(from, request, ElectionRejection.STRANGER);
+        } else if (!context.queue.isFull()) {
+            context.signatures().signConfigurations();
+            rounds.repeat(follower, number(request.stamp()));
+        }
+    }
+
     private int number(Stamp stamp) {
         return stamp.term() == term ? stamp.number() : 0;
     }
@@ -242,6 +264,7 @@ final class Leader implements Role {
      */
     void campaignAgain(long higherTerm) {
         resign(Reason.HIGHER_TERM, false);
+        context.followed.lease.grant(context.id, context.nowNanos);
         context.enter(new Candidate(context, higherTerm));
     }
 
@@ -354,6 +377,7 @@ final class Leader implements Role {
     /** Transfers leadership. The leader stops acting before it releases any lease (Ongaro 2014, section 3.10). */
     private void transferLeadership(long successor) {
         resign(Reason.HANDED_OVER, true);
+        context.followed.lease.grant(HardState.NO_MEMBER, context.nowNanos);
         context.defer();
         context.host.observe(new ElectionEvent.LeadershipTransferred(term, successor));
         rounds.markRelays();

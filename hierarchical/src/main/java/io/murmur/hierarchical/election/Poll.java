@@ -29,6 +29,10 @@ final class Poll {
     private Ids granted = Ids.NONE;
     private Ids responded = Ids.NONE;
     private int attempts;
+    /** The highest term in a denial. */
+    private long higherTerm;
+    /** The members that denied with a higher term. */
+    private Ids ahead = Ids.NONE;
 
     /**
      * Creates a poll that has not started.
@@ -68,11 +72,17 @@ final class Poll {
         return relays;
     }
 
-    /** Handles a response. A denial with a higher term aborts the campaign. A grant may follow a denial. */
+    /**
+     * Handles a response. A denial with a higher term aborts the campaign, unless the election is guarded: a liar
+     * would abort every one. A grant may follow a denial.
+     */
     void onResponse(long from, boolean grant, long ownTerm) {
         responded = responded.contains(from) ? responded : responded.with(from);
         if (grant) {
             add(from);
+        } else if (ownTerm > context.term() && context.guard() != null) {
+            higherTerm = Math.max(higherTerm, ownTerm);
+            ahead = ahead.contains(from) ? ahead : ahead.with(from);
         } else if (ownTerm > context.term()) {
             context.advanceTerm(ownTerm);
             context.enter(new Follower(context));
@@ -94,6 +104,9 @@ final class Poll {
             sendRequests();
         } else {
             context.failures++;
+            if (higherTerm > context.term() && (ahead.size() > 1 || context.failures > 1)) {
+                context.advanceTerm(higherTerm);
+            }
             context.enter(new Follower(context));
         }
     }

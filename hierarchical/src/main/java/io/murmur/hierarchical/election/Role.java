@@ -59,6 +59,10 @@ sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
         context().reject(from, acks, ElectionRejection.UNASKED);
     }
 
+    default void onHeartbeatRequest(long from, ElectionMessage.HeartbeatRequest request) {
+        context().reject(from, request, ElectionRejection.STALE_TERM);
+    }
+
     default void onTransfer(ElectionMessage.Transfer transfer) {
         context().followed.onTransfer(transfer);
     }

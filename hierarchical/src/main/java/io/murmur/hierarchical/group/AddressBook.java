@@ -57,8 +57,12 @@ public final class AddressBook {
         }
     }
 
-    /** Caches the addresses of a unit's members. */
+    /** Caches the addresses of a unit's members. If senders are proven, only a member itself changes its address. */
     public void learn(TreeMessage.AddressList addresses) {
-        addresses.members().forEach(member -> put(member.id(), member.address()));
+        for (Contact member : addresses.members()) {
+            if (!local.host().provesSenders() || !cached.containsKey(member.id())) {
+                put(member.id(), member.address());
+            }
+        }
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record KnownTerm(AgentContext local, LocalGroups groups) {
     /** Adopts the term of a top group's leader, if it may follow the known one. */
     public void observe(SwarmTerm term) {
-        if (term.value() > 0 && term.covers(groups.swarmTerm())) {
+        if (term.value() > 0 && term.covers(groups.swarmTerm()) && isAttainable(term, true)) {
             groups.confirmSwarmTerm(term);
         }
     }
@@ -33,7 +33,13 @@ public record KnownTerm(AgentContext local, LocalGroups groups) {
 
     /** Adopts a term that another agent has known. */
     public void raiseFloor(SwarmTerm floor) {
-        groups.swarmTerm(groups.swarmTerm().max(floor));
+        if (isAttainable(floor, false)) {
+            groups.swarmTerm(groups.swarmTerm().max(floor));
+        }
+    }
+
+    private boolean isAttainable(SwarmTerm term, boolean ofLeader) {
+        return SwarmTerm.isAttainable(term.value(), local.nowMillis(), ofLeader);
     }
 
     /** Returns this agent's membership of the top group, or null. */

@@ -18,7 +18,10 @@ import io.murmur.hierarchical.wire.ElectionWriter;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -36,7 +39,6 @@ public final class LocalGroup implements ElectionHost {
      */
     private static final int GENERATION_SHIFT = 40;
 
-    private static final int EXTENSION_BYTES = 3;
     /** Divides the orphan timeout for a member that is not a voter. */
     private static final int NON_VOTER_DIVISOR = 3;
 
@@ -54,6 +56,9 @@ public final class LocalGroup implements ElectionHost {
     private boolean retired;
     /** Piggybacks the addresses of unit members on election messages. Null at level 0, where the roster has them. */
     private final @Nullable MemberAddresses addresses;
+    /** Null unless this agent leads a level-0 group and senders are proven. */
+    private @Nullable ProvenMembers proven;
+
     /** When a leader was last known. */
     private long lastLedNanos;
     /** When another agent last reported that the group has a leader. */
@@ -185,6 +190,18 @@ public final class LocalGroup implements ElectionHost {
         return leads()
                 && local.nowNanos() - wonNanos < (small ? 2 * formation.reportNanos() : formation.vanishedNanos());
     }
+    /** Returns the members that have shown themselves to this leader, or null if all of the roster count. */
+    @Nullable
+    ProvenMembers proven() {
+        if (level > 0 || !leads() || !provesSenders()) {
+            return null;
+        }
+        if (proven == null) {
+            proven = new ProvenMembers(local, election.configuration().members());
+        }
+        return proven;
+    }
+
     /** Starts leaving the unit. A leader does so only once it has a successor. */
     public void retire() {
         if (!retired && election.mayLeave(local.nowNanos())) {
@@ -260,26 +277,84 @@ public final class LocalGroup implements ElectionHost {
     /** Sends an election message. A unit has no roster, so relayable messages also carry members' addresses. */
     @Override
     public boolean send(long to, ElectionMessage message) {
+        return send(to, message, List.of(wrap(message)));
+    }
+
+    /** The signature precedes the message in a datagram of its own if a large configuration leaves no room. */
+    @Override
+    public boolean send(long to, ElectionMessage message, ElectionMessage.Signature signature) {
+        List<Message.Extension> both = List.of(wrap(signature), wrap(message));
+        return bytes(both) <= TreeCodec.DATAGRAM_BYTES
+                ? send(to, message, both)
+                : send(to, signature) && send(to, message);
+    }
+
+    private static Message.Extension wrap(ElectionMessage message) {
+        return new Message.Extension(Bytes.of(ElectionWriter.write(message)));
+    }
+
+    private static int bytes(List<Message.Extension> extensions) {
+        int bytes = 0;
+        for (Message.Extension extension : extensions) {
+            bytes += TreeCodec.EXTENSION_BYTES + extension.body().length();
+        }
+        return bytes;
+    }
+
+    private boolean send(long to, ElectionMessage message, List<Message.Extension> extensions) {
         Address address = groups.addresses().find(level, to);
         if (address == null) {
             return true; // treated as packet loss; the leader contacts members that relays miss
         }
-        Message.Extension extension = new Message.Extension(Bytes.of(ElectionWriter.write(message)));
         DatagramWriter datagram = local.open(address);
         if (addresses != null && message instanceof ElectionMessage.Relayable circular) {
             int space = datagram.remaining()
-                    - extension.body().length()
-                    - 2 * EXTENSION_BYTES
+                    - bytes(extensions)
+                    - TreeCodec.EXTENSION_BYTES
                     - TreeMessage.ADDRESS_LIST_BYTES;
             writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
-        return datagram.write(extension) && local.sendUrgent(address, datagram);
+        for (Message.Extension extension : extensions) {
+            if (!datagram.write(extension)) {
+                return false;
+            }
+        }
+        return local.sendUrgent(address, datagram);
     }
 
     private void writeAddresses(List<Contact> members, DatagramWriter datagram) {
         if (!members.isEmpty()) {
             datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group, members)));
         }
+    }
+
+    @Override
+    public boolean provesSenders() {
+        return local.host().provesSenders();
+    }
+
+    @Override
+    public Bytes sign(byte[] statement) {
+        return local.host().sign(hash(statement));
+    }
+
+    @Override
+    public boolean isSigned(byte[] statement, long signer, Bytes signature) {
+        return local.host().isSigned(hash(statement), signer, signature);
+    }
+
+    private Hash hash(byte[] statement) {
+        return local.tools().hasher().hash(Domain.ORDER, statement, 0, statement.length);
+    }
+
+    @Override
+    public boolean isAttainable(long term, boolean ofLeader) {
+        return SwarmTerm.isAttainable(term, local.nowMillis(), ofLeader);
+    }
+
+    @Override
+    public void refuse(long member, Refusal reason) {
+        local.refuse(member, reason);
     }
 
     @Override
@@ -316,6 +391,7 @@ public final class LocalGroup implements ElectionHost {
     public void observe(ElectionEvent event) {
         if (event instanceof ElectionEvent.BecameLeader) {
             wonNanos = local.nowNanos();
+            proven = null;
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }

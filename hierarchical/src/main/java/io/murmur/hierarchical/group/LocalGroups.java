@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -30,6 +31,7 @@ public final class LocalGroups extends TreeKnowledge {
     private List<LocalGroup> memberships = List.of();
     private @Nullable Absences absences;
     private @Nullable Seats seats;
+    private @Nullable GroupPolls polls;
     /** The live members of the level-0 group, cached for the roster {@link #cachedRoster}. */
     private Ids liveMembers = Ids.NONE;
 
@@ -84,6 +86,42 @@ public final class LocalGroups extends TreeKnowledge {
             absences = new Absences(local, this, settings.formation());
         }
         return absences;
+    }
+
+    public GroupPolls polls() {
+        if (polls == null) {
+            polls = new GroupPolls(local, settings.formation().reportNanos());
+        }
+        return polls;
+    }
+
+    /** Returns the claims that a response confirms. */
+    public List<GroupPolls.Claim> onResponse(TreeMessage.GroupResponse response, long from) {
+        return polls == null ? List.of() : polls.receive(response, from);
+    }
+
+    private @Nullable ProvenMembers proven() {
+        return memberships.isEmpty() ? null : memberships.getFirst().proven();
+    }
+
+    /** Records that an agent has declared itself a member of a group. */
+    public void heardFrom(long agent, long group) {
+        ProvenMembers proven = proven();
+        if (proven != null && group == local.group()) {
+            proven.add(agent);
+        }
+    }
+
+    /** Returns whether a live member of the roster counts. A leader that can tell excludes invented ones. */
+    public boolean counts(long member) {
+        ProvenMembers proven = proven();
+        return proven == null || proven.contains(member);
+    }
+
+    /** Returns the number of live members of the level-0 group that {@linkplain #counts count}. */
+    public int countedSize() {
+        ProvenMembers proven = proven();
+        return proven == null ? size(0) : proven.size();
     }
 
     public Seats seats() {
@@ -321,6 +359,10 @@ public final class LocalGroups extends TreeKnowledge {
 
     @SuppressWarnings("ReferenceEquality") // rosters are immutable
     private Ids liveMembers() {
+        ProvenMembers proven = proven();
+        if (proven != null) {
+            return proven.ids();
+        }
         Roster roster = local.roster();
         if (roster != cachedRoster) {
             liveMembers = intern(GroupMembers.ofGroup(roster));
@@ -367,6 +409,10 @@ public final class LocalGroups extends TreeKnowledge {
                 updateMembers(membership);
             }
             membership.fire(token);
+            ProvenMembers proven = membership.proven();
+            if (proven != null) {
+                proven.request();
+            }
         }
         if (seats != null) {
             seats.fire(level, token);

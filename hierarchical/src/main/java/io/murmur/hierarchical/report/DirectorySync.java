@@ -32,6 +32,8 @@ public final class DirectorySync {
     /** Null until this agent leads a group or receives a report. */
     private @Nullable LeaderDirectory leaderDirectory;
 
+    private long reportedTo;
+
     public DirectorySync(AgentContext local, LocalGroups groups, HierarchySettings settings) {
         this.local = local;
         this.groups = groups;
@@ -98,7 +100,24 @@ public final class DirectorySync {
         }
         Descriptor unit = groups.tree().unit(level);
         boolean peer = local.roster().find(from) != null || (unit != null && unit.numberOf(from) >= 0);
-        return peer && !knowsLeader(level);
+        return peer && !knowsLeader(level) && isExpected(from, level);
+    }
+
+    /**
+     * If senders are proven, an update must be solicited until the group has been leaderless for long. A member could
+     * otherwise name itself as a unit's leader during any election, and order a merge.
+     */
+    private boolean isExpected(long from, int level) {
+        LocalGroup membership = groups.at(Math.min(level, Math.max(0, groups.highest())));
+        return !local.host().provesSenders()
+                || from == reportedTo
+                || (membership != null
+                        && membership.leaderlessNanos() > settings.formation().vanishedNanos());
+    }
+
+    /** Records the receiver of this agent's latest report. */
+    void reportedTo(long agent) {
+        reportedTo = agent;
     }
 
     private boolean knowsLeader(int level) {
@@ -121,7 +140,9 @@ public final class DirectorySync {
         if (membership != null && membership.election().leader() == from && membership.group() != unit.group()) {
             return false;
         }
-        if (known == null || known.group() != unit.group() || unit.isAfter(known)) {
+        // a leader in contact with the unit overrides whatever a peer claimed before
+        boolean overrides = local.host().provesSenders() && above.reach() >= unit.level() && knowsLeader(unit.level());
+        if (known == null || known.group() != unit.group() || unit.isAfter(known) || overrides) {
             tree = tree.with(groups.intern(unit));
         } else if (above.reach() < unit.level() && known.isAfter(unit)) {
             TreeMessage later = new TreeMessage.Above(above.height(), above.reach(), above.whole(), known);

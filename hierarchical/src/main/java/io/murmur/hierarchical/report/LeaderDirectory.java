@@ -20,6 +20,7 @@ import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +173,9 @@ public final class LeaderDirectory {
             return;
         }
         Descriptor held = directory.find(group.group());
-        if (held == null || group.isAfter(held)) {
+        // a confirmed leader replaces another, whatever term that one claimed
+        boolean replaces = held != null && local.host().provesSenders() && !Objects.equals(held.node(0), group.node(0));
+        if (held == null || group.isAfter(held) || replaces) {
             groups.tree(groups.tree().with(directory.with(groups.intern(group))));
             local.observe(new TreeEvent.Listed(level, group.group(), held == null));
         }

@@ -8,6 +8,7 @@ import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.legacy.LegacyDetector;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.TreeCodec;
@@ -105,6 +106,7 @@ public final class Reports {
         reach = cappedReach(membership, Math.max(reach, membership.level()));
         Summary summary = membership.level() == 0 ? summaries.own() : summaries.of(membership.level() - 1);
         sync.forget(membership.level());
+        sync.reportedTo(leader.id());
         TreeMessage report = new TreeMessage.Report(
                 membership.level(),
                 membership.group(),
@@ -173,18 +175,38 @@ public final class Reports {
             return rejection;
         }
         if (membership.leads()) {
-            Descriptor self = report.self();
-            long child = self == null ? from : self.group();
-            Summary clamped = groups.intern(report.summary().clampedTo(local.nowMillis()));
-            summaries.reports(membership.level()).report(child, clamped, local.nowNanos());
-            if (self != null) {
-                sync.leaderDirectory().list(membership.level(), self, report.replaced());
+            if (report.self() != null && local.host().provesSenders()) {
+                reply.flush(); // a confirmation may send requests
             }
+            record(report, from);
         } else if (local.lifecycle().leaving()) {
             sync.leaderDirectory().nameLeader(membership);
         }
         sync.leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
         return null;
+    }
+
+    /** Records a valid report in a group that this agent leads, unless it has to be confirmed first. */
+    public void record(TreeMessage.Report report, long from) {
+        LocalGroup membership = groups.of(report.group());
+        Descriptor self = report.self();
+        ReportChecks checks = new ReportChecks(local, groups, summaries);
+        if (membership == null || !membership.leads() || (self != null && !checks.accepts(report, self, from))) {
+            return;
+        }
+        Summary clamped = groups.intern(report.summary().clampedTo(local.nowMillis()));
+        summaries.reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
+        if (self == null) {
+            groups.heardFrom(from, report.group());
+        } else {
+            sync.leaderDirectory().list(report.level(), self, checks.replaced(report, from));
+        }
+    }
+
+    /** Returns whether a valid report has taken effect, and does not wait for confirmation. */
+    public boolean isListed(TreeMessage.Report report, long from) {
+        Directory directory = groups.tree().directory(report.level());
+        return report.self() == null || !local.host().provesSenders() || (directory != null && directory.isLedBy(from));
     }
 
     private TreeEvent.@Nullable Reason validate(@Nullable LocalGroup membership, TreeMessage.Report report, long from) {

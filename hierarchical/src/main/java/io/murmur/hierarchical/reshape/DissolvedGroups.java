@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Retains the orders that dissolved recent groups, to redirect agents that still use their ids. */
 final class DissolvedGroups {
     private static final int RETAINED_MAX = 16;
+    /** A split has a form without founders, and one with those of each half. */
+    private static final int FORMS_MAX = 3;
     /** The maximum number of groups in one redirect: the agent's own and its successors. */
     private static final int FOLLOWED_MAX = 5;
 
@@ -32,7 +34,7 @@ final class DissolvedGroups {
     /** Records an order that dissolved a group. */
     void remember(long group, TreeMessage order) {
         List<TreeMessage> known = dissolved.getOrDefault(group, List.of());
-        if (known.isEmpty() || (listsFounders(order) && !known.contains(order))) {
+        if (known.isEmpty() || (listsFounders(order) && known.size() < FORMS_MAX && !known.contains(order))) {
             List<TreeMessage> more = new ArrayList<>(known);
             more.add(interner.intern(order));
             put(group, List.copyOf(more));
@@ -76,7 +78,7 @@ final class DissolvedGroups {
             @Nullable List<TreeMessage> known = dissolved.get(followed.get(i));
             if (known != null) {
                 TreeMessage order = orderFor(known, agent);
-                reply.add(TreeCodec.wrap(order));
+                reply.addTogether(TreeCodec.wrapSigned(order));
                 followed.addAll(successors(order));
             }
         }

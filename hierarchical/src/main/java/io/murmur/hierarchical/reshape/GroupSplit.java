@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * stay together.
  */
 final class GroupSplit {
+    /** An order lists fewer founders if it would otherwise have no room for this many relay targets. */
+    private static final int RELAYS_MIN = 3;
+
     private final LocalGroups groups;
     private final LocalGroup membership;
     private final List<Contact> lowerMembers;
@@ -37,7 +40,7 @@ final class GroupSplit {
      *
      * @param sorted its members, ordered by location
      */
-    GroupSplit(LocalGroups groups, LocalGroup membership, List<Neighbour> sorted) {
+    GroupSplit(LocalGroups groups, LocalGroup membership, List<Neighbour> sorted, OrderSignatures signatures) {
         this.groups = groups;
         this.membership = membership;
         int border = MembersByLocation.border(sorted);
@@ -48,8 +51,11 @@ final class GroupSplit {
         Side side = new Side(sorted.get(border).location(), false);
         Half first = half(side, lowerMembers);
         Half second = half(side.opposite(), upperMembers);
-        this.lower = order(side, first, lowerMembers, second);
-        this.upper = order(side.opposite(), second, upperMembers, first);
+        TreeMessage.Split unsignedLower = order(side, first, lowerMembers, second);
+        TreeMessage.Split unsignedUpper = order(side.opposite(), second, upperMembers, first);
+        TreeMessage.OrderSignature signature = signatures.sign(unsignedLower, unsignedUpper);
+        this.lower = unsignedLower.signed(signature);
+        this.upper = unsignedUpper.signed(signature);
     }
 
     /** Returns the order for the lower half. */
@@ -95,12 +101,21 @@ final class GroupSplit {
     }
 
     private TreeMessage.Split order(Side side, Half half, List<Contact> members, Half other) {
+        int space = TreeCodec.space(order(side, half, Ids.NONE, other)) - RELAYS_MIN * contactBytes(members);
         Ids founders = Ids.of(LongStream.concat(
                         LongStream.of(half.first().id()), members.stream().mapToLong(Contact::id))
                 .distinct()
-                .limit(TreeMessage.FOUNDERS_MAX)
+                .limit(Math.min(TreeMessage.FOUNDERS_MAX, space / Long.BYTES))
                 .sorted()
                 .toArray());
+        return order(side, half, founders, other);
+    }
+
+    private static int contactBytes(List<Contact> members) {
+        return members.stream().mapToInt(TreeCodec::bytes).max().orElse(1);
+    }
+
+    private TreeMessage.Split order(Side side, Half half, Ids founders, Half other) {
         return new TreeMessage.Split(
                 membership.level(),
                 membership.group(),
@@ -180,7 +195,9 @@ final class GroupSplit {
         List<Contact> ordered = members.stream()
                 .sorted(Comparator.comparing(member -> group == null || group.numberOf(member.id()) < 0))
                 .toList();
-        int each = 1 + Math.min(relaysMax, TreeCodec.relays(order));
+        int each = 1
+                + Math.min(
+                        Math.min(relaysMax, TreeMessage.CONTACTS_MAX), TreeCodec.space(order) / contactBytes(members));
         int relays = Math.ceilDiv(ordered.size(), each);
         List<Contact> others = ordered.subList(relays, ordered.size());
         for (int i = 0; i < relays; i++) {

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.reshape;
 
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.group.GroupPolls;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
@@ -103,7 +104,7 @@ public final class LeaderDuties {
 
     private void reshape(LocalGroup membership) {
         int level = membership.level();
-        int size = level == 0 ? groups.size(0) : summaries.countReporting(level);
+        int size = level == 0 ? groups.countedSize() : summaries.countReporting(level);
         if (size > settings.formation().groupMax()) {
             orders.split(membership);
         } else if (level > 0) {
@@ -140,7 +141,7 @@ public final class LeaderDuties {
         }
         int sizeMax = settings.formation().groupMax() - smallest.size();
         sized.stream()
-                .filter(other -> !other.equals(smallest) && other.size() <= sizeMax)
+                .filter(other -> !other.equals(smallest) && other.size() <= sizeMax && mayAbsorb(other))
                 .max(Comparator.<Sized>comparingInt(other -> sharedLabels(smallest, other))
                         .thenComparingInt(other -> -other.size()))
                 .ifPresent(other -> merge(membership, smallest.group(), other.group()));
@@ -174,6 +175,32 @@ public final class LeaderDuties {
         boolean listsAll =
                 group.level() >= 2 && group.nodes().size() < settings.spread().starters();
         return listsAll ? group.nodes().size() : reports.size(group);
+    }
+
+    /** Returns whether a majority of a group's nodes confirm it, so that no group is merged into a fictitious one. */
+    private boolean isConfirmed(Descriptor group) {
+        if (!local.host().provesSenders() || isOwn(group)) {
+            return true;
+        }
+        List<Contact> nodes =
+                group.nodes().stream().limit(GroupPolls.WITNESSES_MAX).toList();
+        return !nodes.isEmpty()
+                && groups.polls()
+                        .confirms(
+                                new GroupPolls.Claim(nodes.getFirst().id(), group, null), nodes, nodes.size() / 2 + 1);
+    }
+
+    /** If senders are proven, excludes a group that lists too few nodes for its size, or that they did not confirm. */
+    private boolean mayAbsorb(Sized other) {
+        Descriptor group = other.group();
+        if (!local.host().provesSenders() || isOwn(group)) {
+            return true;
+        }
+        int expected = Math.min(other.size(), Math.min(settings.spread().copies(), Descriptor.BRIEF_NODES));
+        Contact leader = group.node(0);
+        return leader != null
+                && group.nodes().size() >= expected
+                && (!groups.polls().isOverdue(leader.id()) || isConfirmed(group));
     }
 
     private boolean isOwn(Descriptor group) {
@@ -217,7 +244,7 @@ public final class LeaderDuties {
         Descriptor dissolving = isOwn(smallest) ? other : smallest;
         Descriptor into = isOwn(smallest) ? smallest : other;
         Contact leader = dissolving.node(0);
-        if (leader != null && !postpones(membership, dissolving)) {
+        if (leader != null && !postpones(membership, dissolving) && isConfirmed(into)) {
             TreeMessage order = new TreeMessage.Merge(
                     dissolving.group(), membership.election().term(), into);
             local.send(leader.address(), TreeCodec.wrap(order));

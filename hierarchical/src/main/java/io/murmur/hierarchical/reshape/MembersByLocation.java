@@ -53,7 +53,7 @@ final class MembersByLocation {
 
     private void addPeers(List<Neighbour> into) {
         local.roster().forEach(member -> {
-            if (member.status().live() && member.id() != local.id()) {
+            if (member.status().live() && member.id() != local.id() && groups.counts(member.id())) {
                 into.add(new Neighbour(new Contact(member.id(), member.address()), Location.of(member)));
             }
         });

@@ -7,6 +7,7 @@ import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayDeque;
 
 /** A rate-limited queue of outgoing split and merge orders. */
@@ -48,7 +49,9 @@ final class OrderQueue {
 
     /** Sends one order. Returns false if the send limit is reached. */
     private boolean send(Pending pending) {
-        return local.sendUrgent(pending.to().address(), TreeCodec.wrap(pending.message()));
+        DatagramWriter datagram = local.open(pending.to().address());
+        TreeCodec.wrapSigned(pending.message()).forEach(datagram::write);
+        return local.sendUrgent(pending.to().address(), datagram);
     }
 
     /** Schedules sending for after the current input. */

@@ -51,7 +51,8 @@ public final class ReshapeOrders {
         if (dissolved.contains(membership.group())) {
             return;
         }
-        GroupSplit split = new GroupSplit(groups, membership, members.reporting(membership.level()));
+        GroupSplit split =
+                new GroupSplit(groups, membership, members.reporting(membership.level()), new OrderSignatures(local));
         local.observe(new TreeEvent.Split(membership.level(), membership.group(), split.size()));
         split.enqueue(queue, settings.formation().relays());
         dissolved.remember(membership.group(), split.lower());
@@ -150,8 +151,9 @@ public final class ReshapeOrders {
 
     /** Merges a group that this agent leads into another. */
     public void merge(LocalGroup membership, Descriptor into) {
-        TreeMessage.Merge order =
-                new TreeMessage.Merge(membership.group(), membership.election().term(), into.brief());
+        TreeMessage.Merge order = new OrderSignatures(local)
+                .sign(new TreeMessage.Merge(
+                        membership.group(), membership.election().term(), into.brief()));
         members.all(membership.level()).forEach(member -> queue.add(member.contact(), order));
         dissolved.remember(membership.group(), order);
         local.observe(new TreeEvent.Merged(membership.level(), membership.group(), into.group()));

@@ -1,21 +1,36 @@
 package io.murmur.hierarchical.reshape;
 
+import io.murmur.hierarchical.group.GroupPolls;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.random.SplitMix64;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Authorises the senders of orders. An agent obeys only known members of its group, including dead and departed ones.
- * The sender is taken from the datagram's header.
+ * If senders are proven, it also requires the signature of the group's leader.
  */
 public final class SenderChecks {
+    private static final int FORWARDED_MAX = 8;
+
     private final AgentContext local;
     private final LocalGroups groups;
+
+    /** The signatures of unknown leaders, by the member that forwarded them, oldest first. */
+    private Map<Long, TreeMessage.OrderSignature> forwarded = Collections.emptyMap();
 
     public SenderChecks(AgentContext local, LocalGroups groups) {
         this.local = local;
@@ -52,6 +67,85 @@ public final class SenderChecks {
         LocalGroup up = membership == null || !membership.leads() ? null : groups.at(membership.level() + 1);
         Descriptor unit = up == null || up.isLed() ? null : groups.tree().unit(up.level());
         return (up != null && up.election().leader() == from) || (unit != null && unit.numberOf(from) == 0);
+    }
+
+    /**
+     * Checks the signature of an order that {@code validate} has accepted. Returns the order to apply and forward, or
+     * null after reporting why not. An invalid signature is never forwarded, so one that arrives proves a fault.
+     */
+    public TreeMessage.@Nullable Order authorise(TreeMessage.Order order, long from) {
+        TreeMessage.OrderSignature signature = order.signature();
+        boolean valid = signature != null && new OrderSignatures(local).isValid(order, signature);
+        LocalGroup membership = groups.of(order.group());
+        if (!local.host().provesSenders() || membership == null) {
+            return valid ? order : order.signed(null);
+        }
+        if (signature == null || !valid) {
+            local.refuse(from, signature == null ? Refusal.UNAUTHORISED : Refusal.FORGED_ORDER);
+        } else if (isLeader(membership, signature.signer())
+                || isSeconded(membership, signature, from)
+                || isConfirmed(membership, order, signature.signer(), from)) {
+            return order;
+        } else if (membership.isLed()) {
+            local.refuse(from, Refusal.UNAUTHORISED);
+        } else {
+            local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.NOT_THE_LEADER));
+        }
+        return null;
+    }
+
+    /** A unit's non-voters know its leader only from the descriptor. */
+    private boolean isLeader(LocalGroup membership, long agent) {
+        Descriptor unit = membership.level() == 0 || membership.isLed()
+                ? null
+                : groups.tree().unit(membership.level());
+        return membership.election().lastLeader() == agent || (unit != null && unit.numberOf(agent) == 0);
+    }
+
+    /**
+     * Returns whether two members besides the signer have forwarded an order. That suffices for an agent without a
+     * leader, which has just joined or restarted, or has missed an election.
+     */
+    private boolean isSeconded(LocalGroup membership, TreeMessage.OrderSignature signature, long from) {
+        if (membership.isLed() || from == signature.signer()) {
+            return false;
+        }
+        if (forwarded.isEmpty()) {
+            forwarded = new LinkedHashMap<>();
+        }
+        forwarded.remove(from);
+        if (forwarded.containsValue(signature)) {
+            forwarded = Collections.emptyMap();
+            return true;
+        }
+        forwarded.put(from, signature);
+        if (forwarded.size() > FORWARDED_MAX) {
+            forwarded.remove(forwarded.keySet().iterator().next());
+        }
+        return false;
+    }
+
+    /**
+     * Returns whether two peers name the signer as their leader, and polls some if not. Peers that have applied the
+     * order respond with it instead.
+     */
+    private boolean isConfirmed(LocalGroup membership, TreeMessage.Order order, long signer, long from) {
+        if (membership.isLed() || membership.level() > 0) {
+            return false;
+        }
+        List<Contact> peers = new ArrayList<>();
+        local.roster().forEach(member -> {
+            if (member.status().live() && member.id() != local.id() && member.id() != signer) {
+                peers.add(new Contact(member.id(), member.address()));
+            }
+        });
+        // the same choice for each response, and another for each agent
+        peers.sort(Comparator.comparingLong(
+                peer -> peer.id() == from ? Long.MIN_VALUE : SplitMix64.next(peer.id() ^ local.id())));
+        Descriptor claimed = new Descriptor(
+                order.group(), 0, 0, 0, List.of(new Contact(signer, local.self().address())));
+        List<Contact> witnesses = peers.subList(0, Math.min(peers.size(), GroupPolls.WITNESSES_MAX));
+        return groups.polls().confirms(new GroupPolls.Claim(from, claimed, order), witnesses, 2);
     }
 
     /** Returns why an address list is rejected, or null. */

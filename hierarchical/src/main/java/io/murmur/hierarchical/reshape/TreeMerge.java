@@ -208,15 +208,11 @@ public final class TreeMerge {
         if (orphaned != null) {
             learn(orphaned.level() + 1, discovery.chain());
         }
-        List<Descriptor> units = ledTree();
-        Descriptor mine = units.isEmpty() ? null : units.getLast();
-        if (mine == null || discovery.chain().stream().anyMatch(unit -> lists(own(orphaned), unit))) {
-            return; // same tree, or no chain to respond with
+        if (!isForeign(discovery)) {
+            return;
         }
-        LocalGroup top = top();
-        if (top != null && top.acts()) {
-            reconcile(top, mine, discovery);
-        }
+        reply.flush();
+        reconcile(discovery, from);
         if (!discovery.response() && !ledTree().isEmpty()) {
             reply.add(TreeCodec.wrap(discovery(true)));
         }
@@ -253,18 +249,34 @@ public final class TreeMerge {
         return address.equals(hinted) || lostNodes.contains(address) || missed().contains(address);
     }
 
-    private void reconcile(LocalGroup top, Descriptor mine, TreeMessage.Discovery discovery) {
+    /** Returns false if the message is from the same tree, or this agent has no chain to compare. */
+    private boolean isForeign(TreeMessage.Discovery discovery) {
+        return !ledTree().isEmpty() && discovery.chain().stream().noneMatch(unit -> lists(own(top()), unit));
+    }
+
+    /** Acts on a discovery message if this agent leads a tree. Repeated whenever a node confirms the other tree. */
+    public void reconcile(TreeMessage.Discovery discovery, long from) {
+        LocalGroup top = top();
+        if (top != null && top.acts() && isForeign(discovery)) {
+            reconcile(top, new OtherTree(local, groups, settings.formation(), discovery, from));
+        }
+    }
+
+    private void reconcile(LocalGroup top, OtherTree other) {
+        TreeMessage.Discovery discovery = other.discovery();
+        List<Descriptor> own = ledTree();
+        Descriptor mine = own.getLast();
         Descriptor theirs = discovery.top();
-        boolean first = Long.compareUnsigned(mine.group(), theirs.group()) < 0;
+        boolean first = other.yieldsTo(own);
         boolean equal = theirs.level() == top.level() && hasNoParent(top);
         boolean fits = shouldMerge(top.level(), size(top.level()), discovery.size());
-        if (theirs.level() > top.level()) {
+        if (theirs.level() > top.level() && other.mayAbsorb(own, top.level() + 1)) {
             abandon(top.level() + 1);
             joinAbove(top, discovery.chain());
-        } else if (equal && fits && !first && !theirs.nodes().isEmpty()) {
+        } else if (equal && fits && !first && !theirs.nodes().isEmpty() && other.mayAbsorb(own, top.level())) {
             giveUp(top.level() + 1);
             orders.merge(top, theirs);
-        } else if (equal && !fits && first) {
+        } else if (equal && !fits && first && other.hasClaimedSize()) {
             giveUp(top.level() + 1);
             groups.foundAbove(new Descriptor(
                     SplitMix64.next(mine.group() ^ local.random().nextLong()) | 1,

@@ -18,6 +18,12 @@ public record SwarmTerm(long group, long value) {
 
     private static final long SPREAD = 1_000;
 
+    /** An earlier wall clock was never set, and counts as this Unix time: September 2001. */
+    private static final long MILLIS_MIN = 1_000_000_000_000L;
+
+    /** The shortest mean time between two elections since 1970. Terms stay within a generation until 2096. */
+    private static final long ELECTION_MILLIS = 4_000;
+
     public SwarmTerm {
         if (value < 0) {
             throw new IllegalArgumentException("a term must not be negative: " + value);
@@ -27,6 +33,17 @@ public record SwarmTerm(long group, long value) {
     /** Returns the term in which the leader of a top group wrote its descriptor. */
     public static SwarmTerm of(Descriptor top) {
         return new SwarmTerm(top.group(), top.term());
+    }
+
+    /**
+     * Returns whether elections can have reached both parts of a term by a Unix time. The limit grows with the time,
+     * so a member that jumps to it, however often, leaves room for the next election.
+     *
+     * @param ofLeader whether a leader claims the term; the limit for other members is half as high
+     */
+    public static boolean isAttainable(long value, long nowMillis, boolean ofLeader) {
+        long elections = Math.max(nowMillis, MILLIS_MIN) / ELECTION_MILLIS / (ofLeader ? 1 : 2);
+        return value / GENERATION <= elections && value % GENERATION <= elections;
     }
 
     public long generation() {

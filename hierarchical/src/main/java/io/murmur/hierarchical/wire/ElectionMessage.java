@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.wire;
 
+import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 
 /**
@@ -18,6 +19,9 @@ public sealed interface ElectionMessage {
 
     /** The longest lease in nanoseconds: a minute. */
     long LEASE_NANOS_MAX = 60_000_000_000L;
+
+    /** The maximum size of a signature in bytes. */
+    int SIGNATURE_BYTES_MAX = 96;
 
     /** Returns the id of the electing group. Other groups reject the message. */
     long group();
@@ -194,4 +198,32 @@ public sealed interface ElectionMessage {
             return new Stamp(term, number);
         }
     }
+
+    /**
+     * The origin's signature of the relayable message that follows.
+     *
+     * @param subject the number of a heartbeat's configuration, {@link #VOTE} or {@link #TRANSFER}
+     */
+    record Signature(long group, long term, long signer, int subject, Bytes bytes) implements ElectionMessage {
+        public static final int VOTE = 0;
+        public static final int TRANSFER = -1;
+    }
+
+    /**
+     * Requests a heartbeat from the leader itself.
+     *
+     * @param stamp the requester's configuration
+     */
+    record HeartbeatRequest(long group, long term, Stamp stamp) implements ElectionMessage {}
+
+    /** Requests the receiver's leader. The term is the one that a leader claims. */
+    record LeaderRequest(long group, long term) implements ElectionMessage {}
+
+    /**
+     * The response to a {@link LeaderRequest}.
+     *
+     * @param term the responder's term, or 1 if it has none
+     * @param leader the holder of the responder's lease, or 0
+     */
+    record LeaderResponse(long group, long term, long leader) implements ElectionMessage {}
 }

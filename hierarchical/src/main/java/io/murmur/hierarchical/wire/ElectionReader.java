@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.wire;
 
+import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ public final class ElectionReader {
     }
 
     private @Nullable ElectionMessage message(int kind) {
-        if (kind < ElectionWriter.PRE_VOTE || kind > ElectionWriter.REMOVAL) {
+        if (kind < ElectionWriter.PRE_VOTE || kind > ElectionWriter.LEADER_RESPONSE) {
             fail(DecodeError.KIND);
         }
         long group = u64();
@@ -55,6 +56,10 @@ public final class ElectionReader {
             case ElectionWriter.HEARTBEAT_ACKS ->
                 new ElectionMessage.HeartbeatAcks(group, term, positive(), positive(), acks());
             case ElectionWriter.REMOVAL -> new ElectionMessage.Removal(group, term, positive());
+            case ElectionWriter.SIGNATURE -> new ElectionMessage.Signature(group, term, id(), i32(), signature());
+            case ElectionWriter.HEARTBEAT_REQUEST -> new ElectionMessage.HeartbeatRequest(group, term, stamp());
+            case ElectionWriter.LEADER_REQUEST -> new ElectionMessage.LeaderRequest(group, term);
+            case ElectionWriter.LEADER_RESPONSE -> new ElectionMessage.LeaderResponse(group, term, u64());
             default -> null;
         };
     }
@@ -94,6 +99,14 @@ public final class ElectionReader {
             min = index + 1;
         }
         return List.copyOf(acks);
+    }
+
+    private Bytes signature() {
+        byte[] signature = new byte[(int) ranged(u8(), 1, ElectionMessage.SIGNATURE_BYTES_MAX)];
+        for (int i = 0; i < signature.length; i++) {
+            signature[i] = (byte) u8();
+        }
+        return Bytes.of(signature);
     }
 
     private Slice slice() {

@@ -24,6 +24,10 @@ public final class ElectionWriter {
     static final int TRANSFER = 7;
     static final int HEARTBEAT_ACKS = 8;
     static final int REMOVAL = 9;
+    static final int SIGNATURE = 10;
+    static final int HEARTBEAT_REQUEST = 11;
+    static final int LEADER_REQUEST = 12;
+    static final int LEADER_RESPONSE = 13;
 
     private ElectionWriter() {}
 
@@ -41,6 +45,12 @@ public final class ElectionWriter {
                 circular(to, TRANSFER, transfer).putInt(transfer.number()).putLong(transfer.successor());
             case ElectionMessage.HeartbeatAcks acks -> acks(to, acks);
             case ElectionMessage.Removal removal -> head(to, REMOVAL, removal).putInt(removal.number());
+            case ElectionMessage.Signature signature -> signature(to, signature);
+            case ElectionMessage.HeartbeatRequest request ->
+                stamp(head(to, HEARTBEAT_REQUEST, request), request.stamp());
+            case ElectionMessage.LeaderRequest request -> head(to, LEADER_REQUEST, request);
+            case ElectionMessage.LeaderResponse response ->
+                head(to, LEADER_RESPONSE, response).putLong(response.leader());
         }
         return Arrays.copyOf(to.array(), to.position());
     }
@@ -52,6 +62,7 @@ public final class ElectionWriter {
                         * (heartbeat.deputies().size()
                                 + heartbeat.electorate().members().size());
             case ElectionMessage.HeartbeatAcks acks -> ACK_BYTES * acks.acks().size();
+            case ElectionMessage.Signature signature -> signature.bytes().length();
             default -> 0;
         };
     }
@@ -99,6 +110,11 @@ public final class ElectionWriter {
         for (ElectionMessage.Ack ack : acks.acks()) {
             to.put((byte) ack.index()).put((byte) ack.priority()).put(flag(ack.holds()));
         }
+    }
+
+    private static void signature(ByteBuffer to, ElectionMessage.Signature signature) {
+        head(to, SIGNATURE, signature).putLong(signature.signer()).putInt(signature.subject());
+        to.put((byte) signature.bytes().length()).put(signature.bytes().toArray());
     }
 
     private static ByteBuffer stamp(ByteBuffer to, Stamp stamp) {

@@ -4,8 +4,11 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.tree.Summary;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
+import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
 import java.nio.ByteBuffer;
@@ -16,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class TreeCodec {
     /** The maximum message size in bytes. */
     public static final int BYTES_MAX = 1_100;
+
+    /** The room for messages in the smallest datagram that a host offers. */
+    public static final int DATAGRAM_BYTES = 1_200 - DatagramLayout.HEADER_BYTES;
+
+    /** The bytes that an extension adds to its body. */
+    public static final int EXTENSION_BYTES = 3;
 
     /** An upper bound on the size of a report without its descriptor. */
     private static final int FIXED_BYTES = 96;
@@ -37,6 +46,12 @@ public final class TreeCodec {
     private static final int ADDRESS_LIST = 15;
     private static final int SEEK = 16;
     private static final int ABSENT = 17;
+    private static final int ORDER_SIGNATURE = 18;
+    private static final int GROUP_REQUEST = 19;
+    private static final int GROUP_RESPONSE = 20;
+
+    /** The most that a signature adds to the datagram of an order. */
+    private static final int SIGNATURE_BYTES = EXTENSION_BYTES + 11 + Hash.BYTES + ElectionMessage.SIGNATURE_BYTES_MAX;
 
     private TreeCodec() {}
 
@@ -89,6 +104,11 @@ public final class TreeCodec {
             }
             case TreeMessage.AddressList addresses ->
                 TreeParts.contacts(to.put((byte) ADDRESS_LIST).putLong(addresses.unit()), addresses.members());
+            case TreeMessage.OrderSignature signature -> signature(to.put((byte) ORDER_SIGNATURE), signature);
+            case TreeMessage.GroupRequest request ->
+                to.put((byte) GROUP_REQUEST).putLong(request.group());
+            case TreeMessage.GroupResponse response ->
+                to.put((byte) GROUP_RESPONSE).putLong(response.group()).putLong(response.leader());
             case TreeMessage.Seek seek -> {
                 TreeParts.contact(to.put((byte) SEEK), seek.self());
                 TreeParts.zone(to, seek.zone());
@@ -100,6 +120,25 @@ public final class TreeCodec {
     /** Returns the encoded message as an extension, ready to add to a datagram. */
     public static Message.Extension wrap(TreeMessage message) {
         return new Message.Extension(write(message));
+    }
+
+    /** Returns the extensions that must share a datagram: an order's signature, if any, and the message. */
+    public static List<Message> wrapSigned(TreeMessage message) {
+        TreeMessage.OrderSignature signature = message instanceof TreeMessage.Order order ? order.signature() : null;
+        return signature == null ? List.of(wrap(message)) : List.of(wrap(signature), wrap(message));
+    }
+
+    /** Returns the signature that directly precedes an encoded order in a datagram, or null. */
+    public static TreeMessage.@Nullable OrderSignature signatureBefore(Bytes order, DatagramReader datagram) {
+        for (int i = 1; i < datagram.size(); i++) {
+            if (datagram.message(i) instanceof Message.Extension(Bytes body)
+                    && body.equals(order)
+                    && datagram.message(i - 1) instanceof Message.Extension(Bytes before)
+                    && read(before) instanceof TreeMessage.OrderSignature signature) {
+                return signature;
+            }
+        }
+        return null;
     }
 
     /** Returns the buffer size for a message. Frequent messages get a tight bound, to save allocation. */
@@ -126,10 +165,9 @@ public final class TreeCodec {
         return count;
     }
 
-    /** Returns how many relay targets can be added to an order without exceeding a datagram. */
-    public static int relays(TreeMessage.Split order) {
-        int space = BYTES_MAX - write(order.relayedTo(List.of())).length();
-        return Math.min(TreeMessage.CONTACTS_MAX, space / TreeParts.CONTACT_BYTES_MAX);
+    /** Returns how many bytes of founders and relay targets fit into a datagram besides an order and its signature. */
+    public static int space(TreeMessage.Split order) {
+        return DATAGRAM_BYTES - EXTENSION_BYTES - SIGNATURE_BYTES - write(order).length();
     }
 
     /** Returns the encoded size of a contact in bytes. */
@@ -161,6 +199,13 @@ public final class TreeCodec {
         half(to, split.other());
         TreeParts.descriptor(to, split.above());
         TreeParts.contacts(to, split.relayTo());
+    }
+
+    private static void signature(ByteBuffer to, TreeMessage.OrderSignature signature) {
+        byte[] founders = new byte[Hash.BYTES];
+        signature.founders().write(founders, 0);
+        to.putLong(signature.signer()).put(founders);
+        to.put((byte) signature.bytes().length()).put(signature.bytes().toArray());
     }
 
     private static void discovery(ByteBuffer to, TreeMessage.Discovery discovery) {
@@ -215,6 +260,13 @@ public final class TreeCodec {
             case ADDRESS_LIST ->
                 new TreeMessage.AddressList(from.u64(), TreeParts.readContacts(from, TreeMessage.ADDRESS_LIST_MAX));
             case SEEK -> new TreeMessage.Seek(TreeParts.readContact(from), TreeParts.readZone(from));
+            case ORDER_SIGNATURE ->
+                new TreeMessage.OrderSignature(
+                        from.u64(),
+                        from.hash(),
+                        from.bytes(TreeParts.count(from, ElectionMessage.SIGNATURE_BYTES_MAX)));
+            case GROUP_REQUEST -> new TreeMessage.GroupRequest(from.u64());
+            case GROUP_RESPONSE -> new TreeMessage.GroupResponse(from.u64(), from.u64());
             default -> null;
         };
     }

@@ -6,7 +6,9 @@ import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.tree.Summary;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,7 @@ public sealed interface TreeMessage {
      * @param other the new group on the other side
      * @param above the parent unit of both
      * @param relayTo the members to which the receiver must forward the order, as many as fit
+     * @param signature travels as a message of its own; null if there is none
      */
     record Split(
             int level,
@@ -86,8 +89,23 @@ public sealed interface TreeMessage {
             Ids founders,
             Half other,
             Descriptor above,
-            List<Contact> relayTo)
-            implements TreeMessage {
+            List<Contact> relayTo,
+            @Nullable OrderSignature signature)
+            implements Order {
+        /** An unsigned order. */
+        public Split(
+                int level,
+                long group,
+                long term,
+                Side side,
+                Half half,
+                Ids founders,
+                Half other,
+                Descriptor above,
+                List<Contact> relayTo) {
+            this(level, group, term, side, half, founders, other, above, relayTo, null);
+        }
+
         public Split {
             relayTo = List.copyOf(relayTo);
             if (founders.size() > 0 && !founders.contains(half.first().id())) {
@@ -127,22 +145,70 @@ public sealed interface TreeMessage {
                     Ids.NONE,
                     /* other= */ half,
                     above,
-                    List.of());
+                    List.of(),
+                    signature);
         }
 
         /** Returns this order without the founders. */
         public Split brief() {
-            return new Split(level, group, term, side, half, Ids.NONE, other, above, List.of());
+            return new Split(level, group, term, side, half, Ids.NONE, other, above, List.of(), signature);
         }
 
         /** Returns this order with a list of relay targets. */
         public Split relayedTo(List<Contact> others) {
-            return new Split(level, group, term, side, half, founders, other, above, others);
+            return new Split(level, group, term, side, half, founders, other, above, others, signature);
+        }
+
+        @Override
+        public Split signed(@Nullable OrderSignature by) {
+            return new Split(level, group, term, side, half, founders, other, above, relayTo, by);
         }
     }
 
     /** Orders a group to dissolve, and its members to join another group of the same level. */
-    record Merge(long group, long term, Descriptor into) implements TreeMessage {}
+    record Merge(
+            long group,
+            long term,
+            Descriptor into,
+            @Nullable OrderSignature signature) implements Order {
+        /** An unsigned order. */
+        public Merge(long group, long term, Descriptor into) {
+            this(group, term, into, null);
+        }
+
+        @Override
+        public Merge signed(@Nullable OrderSignature by) {
+            return new Merge(group, term, into, by);
+        }
+    }
+
+    /** An order that dissolves a group. */
+    sealed interface Order extends TreeMessage {
+        long group();
+
+        @Nullable
+        OrderSignature signature();
+
+        Order signed(@Nullable OrderSignature by);
+    }
+
+    /**
+     * The leader's signature of the {@link Order} that follows in the same datagram. One signature covers every form of
+     * a split.
+     *
+     * @param founders for a split, 16 bytes of a hash of each half's founders, the lower half first; otherwise zero
+     */
+    record OrderSignature(long signer, Hash founders, Bytes bytes) implements TreeMessage {}
+
+    /** Requests the leader of a group or unit that the receiver is said to belong to. */
+    record GroupRequest(long group) implements TreeMessage {}
+
+    /**
+     * Confirms that a group or unit is in the sender's chain.
+     *
+     * @param leader its leader as far as the sender knows, or 0
+     */
+    record GroupResponse(long group, long leader) implements TreeMessage {}
 
     /** Queries an agent that the sender lists as a member, but whose datagrams carry another group's id. */
     record Inquiry(long group) implements TreeMessage {}

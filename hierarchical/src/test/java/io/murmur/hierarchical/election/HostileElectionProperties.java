@@ -14,6 +14,7 @@ import io.murmur.protocol.host.SeededRandom;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -142,6 +143,7 @@ class HostileElectionProperties {
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     void rejectsEveryMessageFromANonMember(
             @ForAll("messages") ElectionMessage message, @ForAll @LongRange(min = 6, max = 200) long outsider) {
+        Assume.that(!(message instanceof ElectionMessage.LeaderRequest)); // a new member may not be known yet
         ElectionRejection reason =
                 message.group() == GROUP ? ElectionRejection.STRANGER : ElectionRejection.FOREIGN_GROUP;
         for (Election election : inEveryState()) {

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.reshape;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.election.Configuration;
@@ -20,6 +21,8 @@ import io.murmur.hierarchical.tree.Location;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.testing.RecordingHost;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
@@ -30,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,7 +80,63 @@ class GroupSplitProperties {
         Ids ids = Ids.of(IntStream.range(0, voters).mapToLong(Scene::id).toArray());
         HardState kept = HardState.fresh(Configuration.founding(ids));
         LocalGroup membership = new LocalGroup(level, GROUP, 0, kept, bench.local, groups, SETTINGS.election(), 50);
-        return drain(bench, new GroupSplit(groups, membership, sorted(members)));
+        return drain(bench, new GroupSplit(groups, membership, sorted(members), new OrderSignatures(bench.local)));
+    }
+
+    @Property
+    void oneSignatureCoversEveryFormOfAnOrderAndFitsItsDatagram(
+            @ForAll @IntRange(min = 4, max = 200) int members, @ForAll @IntRange(max = 64) int label) {
+        TestContext bench = new TestContext(1, 1);
+        OrderSignatures signatures = new OrderSignatures(bench.local);
+        LocalGroups groups = new LocalGroups(
+                bench.local,
+                SETTINGS,
+                ElectionStore.FORGETFUL,
+                ValueInterner.NONE,
+                KnownTree.NONE.with(Scene.group(GROUP, 0, 0)).with(Scene.group(GROUP + 1, 1, 0)));
+        LocalGroup membership = new LocalGroup(
+                0, GROUP, 0, HardState.fresh(Configuration.NONE), bench.local, groups, SETTINGS.election(), 50);
+        List<Neighbour> sorted = IntStream.range(0, members)
+                .mapToObj(index -> new Contact(Scene.id(index), new Address(1L << 61, index, 7946)))
+                .map(member -> new Neighbour(member, new Location(new Zone("z".repeat(label)), member.address())))
+                .toList();
+        GroupSplit split = new GroupSplit(groups, membership, sorted, signatures);
+        for (TreeMessage.Split order : List.of(split.lower(), split.upper())) {
+            TreeMessage.OrderSignature signature = Objects.requireNonNull(order.signature());
+            assertTrue(
+                    TreeCodec.space(order) >= 3 * TreeCodec.bytes(order.half().first()));
+            assertTrue(Stream.of(
+                            order,
+                            order.brief(),
+                            order.mirrored(),
+                            order.relayedTo(order.other().nodes()))
+                    .allMatch(form -> signatures.isValid(form, signature)));
+            Ids alone = Ids.of(order.half().first().id());
+            assertFalse(signatures.isValid(
+                    new TreeMessage.Split(
+                            0,
+                            GROUP,
+                            order.term(),
+                            order.side(),
+                            order.half(),
+                            alone,
+                            order.other(),
+                            order.above(),
+                            List.of()),
+                    signature));
+            assertFalse(signatures.isValid(
+                    new TreeMessage.Split(
+                            0,
+                            GROUP,
+                            order.term(),
+                            order.side(),
+                            order.other(),
+                            Ids.NONE,
+                            order.half(),
+                            order.above(),
+                            List.of()),
+                    signature));
+        }
     }
 
     private static List<Neighbour> sorted(int members) {

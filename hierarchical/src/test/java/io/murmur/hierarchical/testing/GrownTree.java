@@ -48,9 +48,13 @@ public final class GrownTree {
 
     /** Starts agents with other settings. */
     public GrownTree(int size, Settings protocol, HierarchySettings settings, long seed) {
-        swarm = new Swarm(protocol, seed)
-                .extending(local ->
-                        new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
+        this(size, new Swarm(protocol, seed), settings);
+    }
+
+    /** Starts agents in an empty swarm. */
+    public GrownTree(int size, Swarm empty, HierarchySettings settings) {
+        swarm = empty.extending(
+                local -> new Hierarchy(local, settings, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
         swarm.join();
         for (int i = 1; i < size; i++) {
             swarm.run(Swarm.SECOND / 2);

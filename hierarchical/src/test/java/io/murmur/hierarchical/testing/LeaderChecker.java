@@ -140,6 +140,10 @@ public final class LeaderChecker {
                     ElectionMessage.HeartbeatAck _,
                     ElectionMessage.Transfer _,
                     ElectionMessage.Removal _ -> {}
+            case ElectionMessage.Signature _,
+                    ElectionMessage.HeartbeatRequest _,
+                    ElectionMessage.LeaderRequest _,
+                    ElectionMessage.LeaderResponse _ -> {}
         }
     }
 

@@ -19,10 +19,16 @@ public final class TestContext {
 
     /** Creates agent 0 of a group of this size. */
     public TestContext(long seed, int members) {
+        this(seed, members, 0);
+    }
+
+    /** Creates one agent of a group of this size. */
+    public TestContext(long seed, int members, int agent) {
+        host.signingAs(Swarm.member(agent).id());
         Roster roster =
                 Roster.of(IntStream.range(0, members).mapToObj(Swarm::member).toList());
         local = new AgentContext(
-                Swarm.member(0).id(),
+                Swarm.member(agent).id(),
                 host,
                 Tools.plain(entry -> true),
                 new SeededRandom(seed),

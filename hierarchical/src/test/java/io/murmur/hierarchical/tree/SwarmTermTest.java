@@ -43,4 +43,16 @@ class SwarmTermTest {
                 term(2, 0, 1).raisedAbove(before).generation(),
                 term(3, 0, 1).raisedAbove(before).generation());
     }
+
+    @Test
+    void theHighestAttainableTermLeavesRoomForElectionsAndGenerations() {
+        long nowMillis = 1_800_000_000_000L;
+        long limit = nowMillis / 8_000;
+        SwarmTerm highest = new SwarmTerm(1, limit * SwarmTerm.GENERATION + limit);
+        assertTrue(SwarmTerm.isAttainable(highest.value(), nowMillis, false));
+        assertFalse(SwarmTerm.isAttainable(highest.value() + 1, nowMillis, false));
+        assertFalse(SwarmTerm.isAttainable(SwarmTerm.GENERATION - 1, nowMillis, true));
+        assertTrue(
+                SwarmTerm.isAttainable(new SwarmTerm(2, 1).raisedAbove(highest).value(), nowMillis, true));
+    }
 }

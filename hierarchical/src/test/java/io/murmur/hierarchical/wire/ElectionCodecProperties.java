@@ -65,7 +65,7 @@ class ElectionCodecProperties {
     }
 
     @Property(tries = 4_000, edgeCases = EdgeCasesMode.NONE)
-    void noiseIsReadWithoutAnException(@ForAll byte[] noise, @ForAll @IntRange(min = 1, max = 10) int kind) {
+    void noiseIsReadWithoutAnException(@ForAll byte[] noise, @ForAll @IntRange(min = 1, max = 14) int kind) {
         byte[] bytes = Arrays.copyOf(noise, Math.max(2, noise.length));
         bytes[0] = ElectionWriter.VERSION;
         bytes[1] = (byte) kind;
@@ -80,7 +80,7 @@ class ElectionCodecProperties {
     void reportsTheFirstError() {
         ElectionMessage ack = new ElectionMessage.HeartbeatAck(1, 2, 3, new Stamp(4, 5), 6);
         assertEquals(new DecodeResult.Rejected(DecodeError.VERSION), read(changed(ack, 0, 2)));
-        assertEquals(new DecodeResult.Rejected(DecodeError.KIND), read(changed(ack, 1, 10)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.KIND), read(changed(ack, 1, 14)));
         assertEquals(new DecodeResult.Rejected(DecodeError.KIND), read(changed(ack, 1, 0)));
         assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(ack, 10, 0x80)));
         assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(ack, 34, 101)));

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.wire;
 
+import io.murmur.protocol.wire.Bytes;
 import java.util.Comparator;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
@@ -25,7 +26,20 @@ public final class ElectionMessages {
                 Combinators.combine(groups, terms(), counts(), counts(), acks()).as(ElectionMessage.HeartbeatAcks::new),
                 Combinators.combine(groups, terms(), ids, slices(), counts(), ids)
                         .as(ElectionMessage.Transfer::new),
-                Combinators.combine(groups, terms(), counts()).as(ElectionMessage.Removal::new)));
+                Combinators.combine(groups, terms(), counts()).as(ElectionMessage.Removal::new),
+                Combinators.combine(groups, terms(), ids, Arbitraries.integers(), signatures())
+                        .as(ElectionMessage.Signature::new),
+                Combinators.combine(groups, terms(), stamps()).as(ElectionMessage.HeartbeatRequest::new),
+                Combinators.combine(groups, terms()).as(ElectionMessage.LeaderRequest::new),
+                Combinators.combine(groups, terms(), ids).as(ElectionMessage.LeaderResponse::new)));
+    }
+
+    private static Arbitrary<Bytes> signatures() {
+        return Arbitraries.bytes()
+                .array(byte[].class)
+                .ofMinSize(1)
+                .ofMaxSize(ElectionMessage.SIGNATURE_BYTES_MAX)
+                .map(Bytes::of);
     }
 
     private static Arbitrary<ElectionMessage> heartbeats(Arbitrary<Long> groups, Arbitrary<Long> ids) {

@@ -11,6 +11,7 @@ import io.murmur.hierarchical.tree.Location;
 import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.tree.Summary;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
@@ -150,7 +151,11 @@ class TreeCodecProperties {
     /** The order for founders, with as many relay targets as fit, and its brief and mirrored forms. */
     private static Arbitrary<TreeMessage.Split> variants(TreeMessage.Split founding) {
         return Arbitraries.oneOf(
-                contacts().list().ofMaxSize(TreeCodec.relays(founding)).map(founding::relayedTo),
+                contacts()
+                        .list()
+                        .ofMaxSize(Math.clamp(
+                                TreeCodec.space(founding) / TreeParts.CONTACT_BYTES_MAX, 0, TreeMessage.CONTACTS_MAX))
+                        .map(founding::relayedTo),
                 Arbitraries.of(founding.brief(), founding.mirrored()));
     }
 
@@ -183,6 +188,11 @@ class TreeCodecProperties {
                         .as(TreeMessage.Merge::new),
                 ids().map(TreeMessage.Inquiry::new),
                 ids().map(TreeMessage.Left::new),
+                ids().map(TreeMessage.GroupRequest::new),
+                Combinators.combine(ids(), ids()).as(TreeMessage.GroupResponse::new),
+                Combinators.combine(ids(), Arbitraries.integers().between(0, ElectionMessage.SIGNATURE_BYTES_MAX))
+                        .as((id, length) ->
+                                new TreeMessage.OrderSignature(id, Hash.of(id, 1, 2, 3), Bytes.of(new byte[length]))),
                 Combinators.combine(
                                 Arbitraries.of(false, true),
                                 Arbitraries.integers().greaterOrEqual(0),

@@ -6,6 +6,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,14 @@ public final class Reply {
             flush();
             datagram().write(message);
         }
+    }
+
+    /** Adds messages that must share a datagram. */
+    public void addTogether(List<Message> messages) {
+        if (messages.size() > 1) {
+            flush();
+        }
+        messages.forEach(this::add);
     }
 
     /** Adds the response to a digest. Most datagrams contain nothing else, so this avoids allocating a message. */

@@ -1,0 +1,95 @@
+package io.murmur.hierarchical.group;
+
+import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live members of a level-0 group that have shown themselves to its leader. Any member can invent others in gossip,
+ * and those must neither become voters nor make the group split.
+ */
+final class ProvenMembers {
+    /** The maximum number of requests at each of the leader's timers. */
+    private static final int REQUESTS_MAX = 16;
+
+    private final AgentContext local;
+    private final Set<Long> proven = new LinkedHashSet<>();
+    private final List<Member> unproven = new ArrayList<>();
+    /** The roster from which {@link #ids} and {@link #unproven} derive; null if they are outdated. */
+    private @Nullable Roster roster;
+
+    private Ids ids = Ids.NONE;
+
+    /** Starts with the voters, which an earlier leader has admitted. */
+    ProvenMembers(AgentContext local, Ids voters) {
+        this.local = local;
+        proven.add(local.id());
+        Arrays.stream(voters.toArray()).forEach(proven::add);
+    }
+
+    void add(long member) {
+        if (local.roster().find(member) != null && proven.add(member)) {
+            roster = null;
+        }
+    }
+
+    boolean contains(long member) {
+        return proven.contains(member);
+    }
+
+    int size() {
+        update();
+        return local.roster().live() - unproven.size();
+    }
+
+    /** Returns up to {@link Ids#MAX} of them. */
+    Ids ids() {
+        update();
+        return ids;
+    }
+
+    /** Sends requests to some of the other live members. */
+    void request() {
+        update();
+        int first = unproven.size() > REQUESTS_MAX ? local.random().nextInt(unproven.size()) : 0;
+        for (int i = 0; i < Math.min(unproven.size(), REQUESTS_MAX); i++) {
+            Member member = unproven.get((first + i) % unproven.size());
+            local.send(member.address(), TreeCodec.wrap(new TreeMessage.GroupRequest(local.group())));
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // rosters are immutable
+    private void update() {
+        Roster current = local.roster();
+        if (current == roster) {
+            return;
+        }
+        roster = current;
+        unproven.clear();
+        LongStream.Builder live = LongStream.builder();
+        current.forEach(member -> {
+            if (!member.status().live()) {
+                return;
+            }
+            if (proven.contains(member.id())) {
+                live.add(member.id());
+            } else {
+                unproven.add(member);
+            }
+        });
+        ids = Ids.of(live.build().limit(Ids.MAX).toArray());
+        if (proven.size() > 2 * Ids.MAX) {
+            proven.removeIf(member -> current.find(member) == null);
+        }
+    }
+}
