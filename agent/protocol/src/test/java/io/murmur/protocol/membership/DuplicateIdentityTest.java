@@ -12,13 +12,17 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Rig;
+import io.murmur.protocol.testing.Seals;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -201,6 +205,21 @@ class DuplicateIdentityTest {
     private static Message.Ping challengeOf(Rig rig) {
         rig.receive(3, Datagram.from(Swarm.member(0).id(), new Message.Digest(1)));
         return (Message.Ping) rig.sentTo(Swarm.address(3)).getLast();
+    }
+
+    @Test
+    void theSignedResponseKeepsItsFormat() {
+        Rig rig = new Rig(5, Settings.lan());
+        long own = Swarm.member(0).id();
+        Message.Ping challenge = challengeOf(rig);
+        HexFormat hex = HexFormat.of();
+        byte[] signed = hex.parseHex(hex.toHexDigits(challenge.sequence())
+                + hex.toHexDigits(challenge.target() | Long.MIN_VALUE) + "0000000000000001");
+        Bytes signature = Seals.signature(own, rig.hasher().hash(Domain.DUPLICATE, signed, 0, signed.length));
+        Message proof = new Message.Extension(Bytes.of(hex.parseHex("ff" + hex.formatHex(signature.toArray()))));
+        rig.receive(3, Datagram.from(own, new Message.Ack(challenge.sequence()), new Message.Ping(0, 1), proof));
+
+        assertEquals(Lifecycle.SILENT, rig.agent().lifecycle());
     }
 
     @Test
