@@ -56,7 +56,8 @@ final class Impersonations {
         }
     }
 
-    private static void respond(
+    /** Responds under an id, with a header that mirrors the request. */
+    static void respond(
             Interceptor.Port port, Address to, DatagramReader request, long sender, List<Message> messages) {
         DatagramWriter response = Scratch.get().writer();
         response.header(sender, request.group(), request.rosterDigest(), request.watermark(), request.root());

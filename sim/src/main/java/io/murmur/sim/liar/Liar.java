@@ -50,6 +50,12 @@ final class Liar implements Interceptor {
         boolean pings = false;
         for (Message message : datagram.messages()) {
             overhear(message);
+            if (message instanceof Message.Extension(Bytes body) && behaviour.includes(Behaviour.USURPING)) {
+                Message confirmation = Usurpation.confirm(body, port.agent().id());
+                if (confirmation != null) {
+                    Impersonations.respond(port, from, datagram, port.agent().id(), List.of(confirmation));
+                }
+            }
             if (message instanceof Message.Ping ping) {
                 pings = true;
                 if (ping.target() != port.agent().id()) {
@@ -76,6 +82,27 @@ final class Liar implements Interceptor {
         Request cause =
                 request != null && request.from.equals(to) && request.atNanos == port.nowNanos() ? request : null;
         boolean colludes = colludes(port);
+        DatagramWriter altered = open(port, datagram, colludes, cause);
+        boolean changed = colludes;
+        for (Message message : datagram.messages()) {
+            overhear(message);
+            Message kept = colludes ? FalseWatermark.alter(message) : withhold(message);
+            kept = kept instanceof Message.Ack ack && denies(cause) ? new Message.Nack(ack.sequence()) : kept;
+            changed |= !message.equals(kept);
+            if (kept != null) {
+                altered.write(kept);
+            }
+        }
+        if (changed) {
+            port.countLie();
+        }
+        if (altered.filled()) {
+            port.send(to, altered);
+        }
+    }
+
+    /** Starts the altered copy of a datagram, with the watermark and the root that the liar wants to show. */
+    private DatagramWriter open(Port port, DatagramReader datagram, boolean colludes, @Nullable Request cause) {
         DatagramWriter altered = Scratch.get().writer();
         altered.header(
                         datagram.sender(),
@@ -100,22 +127,7 @@ final class Liar implements Interceptor {
                             ? cause.root
                             : frozen.root(datagram.reach(), Scratch.get().hasher()));
         }
-        boolean changed = colludes;
-        for (Message message : datagram.messages()) {
-            overhear(message);
-            Message kept = colludes ? FalseWatermark.alter(message) : withhold(message);
-            kept = kept instanceof Message.Ack ack && denies(cause) ? new Message.Nack(ack.sequence()) : kept;
-            changed |= !message.equals(kept);
-            if (kept != null) {
-                altered.write(kept);
-            }
-        }
-        if (changed) {
-            port.countLie();
-        }
-        if (altered.filled()) {
-            port.send(to, altered);
-        }
+        return altered;
     }
 
     /** Returns whether to show the false watermark. A liar that also hides does so in alternate periods. */

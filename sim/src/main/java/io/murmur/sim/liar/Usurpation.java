@@ -10,7 +10,9 @@ import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.wire.DecodeResult;
 import io.murmur.hierarchical.wire.ElectionMessage;
+import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.ElectionWriter;
 import io.murmur.hierarchical.wire.Electorate;
 import io.murmur.hierarchical.wire.Ids;
@@ -21,14 +23,19 @@ import io.murmur.hierarchical.wire.TopMessage;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to take over, freeze, split or merge a group or unit that an honest agent leads.
@@ -41,7 +48,7 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int KINDS = 14;
     /** Jumps in the term, from one that an election could cause to the last term. */
-    private static final List<Long> JUMPS = List.of(1L, 1L, 2L, 1L << 8, 1L << 32, ElectionMessage.TERM_MAX);
+    private static final List<Long> JUMPS = List.of(1L, 1L, 2L, 1L << 8, 1L << 27, 1L << 32, ElectionMessage.TERM_MAX);
 
     /** Sends one kind of false message to all members of the liar's group, or of a unit above it. */
     static void attempt(Turn turn) {
@@ -84,7 +91,9 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
         long later = Math.min(ElectionMessage.TERM_MAX - term, turn.anyOf(JUMPS)) + term;
         Stamp newest = new Stamp(later, 1);
         return switch (turn.random().nextInt(KINDS)) {
-            case 0 -> List.of(heartbeat(later, liar), TreeCodec.wrap(split(later)));
+            case 0 ->
+                Stream.concat(Stream.of(heartbeat(later, liar)), signed(split(later)).stream())
+                        .toList();
             case 1 -> List.of(heartbeat(later, turn.anyOf(members).id()));
             case 2 -> List.of(election(new ElectionMessage.Vote(id, later, liar, Slice.NONE, newest)));
             case 3 -> List.of(election(new ElectionMessage.HeartbeatAck(id, later, 1, newest, 0)));
@@ -93,8 +102,8 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
                         election(new ElectionMessage.Transfer(id, term, leader.id(), Slice.NONE, 1, liar)),
                         election(new ElectionMessage.Vote(id, Math.min(later, term + 1), liar, Slice.NONE, newest)));
             case 5 -> List.of(election(new ElectionMessage.Removal(id, later, 1)));
-            case 6 -> List.of(TreeCodec.wrap(split(term)));
-            case 7 -> List.of(TreeCodec.wrap(new TreeMessage.Merge(id, term, sibling())));
+            case 6 -> signed(split(term));
+            case 7 -> signed(new TreeMessage.Merge(id, term, sibling()));
             case 8 -> List.of(TreeCodec.wrap(fictitiousTree()));
             case 9 -> List.of(TreeCodec.wrap(fictitiousReport()));
             case 10 ->
@@ -107,6 +116,30 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
                         new TreeMessage.AddressList(id, List.of(new Contact(leader.id(), self().address())))));
             default -> aboutTheTop();
         };
+    }
+
+    /** Returns an order without a signature, with the liar's own, or with the liar's passed off as the leader's. */
+    private List<Message> signed(TreeMessage.Order order) {
+        if (turn.oneIn(3)) {
+            return List.of(TreeCodec.wrap(order));
+        }
+        Bytes encoded = TreeCodec.write(order);
+        byte[] statement = Arrays.copyOf(encoded.toArray(), encoded.length() + Hash.BYTES); // no founders
+        Bytes signature = turn.port().sign(Scratch.get().hasher().hash(Domain.ORDER, statement, 0, statement.length));
+        long signer = turn.oneIn(2) ? turn.liar().id() : leader.id();
+        return List.of(
+                TreeCodec.wrap(new TreeMessage.OrderSignature(signer, Hash.ZERO, signature)), TreeCodec.wrap(order));
+    }
+
+    /** Returns the response that names the liar as the leader of whichever group a request is about, or null. */
+    static @Nullable Message confirm(Bytes request, long liar) {
+        if (TreeCodec.read(request) instanceof TreeMessage.GroupRequest(long group)) {
+            return TreeCodec.wrap(new TreeMessage.GroupResponse(group, liar));
+        }
+        DecodeResult decoded = ElectionReader.read(request.toArray(), 0, request.length());
+        return decoded instanceof DecodeResult.Read(ElectionMessage.LeaderRequest(long group, long term))
+                ? election(new ElectionMessage.LeaderResponse(group, term, liar))
+                : null;
     }
 
     private Message heartbeat(long term, long origin) {

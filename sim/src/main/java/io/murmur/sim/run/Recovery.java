@@ -77,9 +77,8 @@ final class Recovery {
         List<Incident> incidents = new ArrayList<>();
         for (int number = 0; number < recovered.length; number++) {
             if (faults.get(number).from() < swarm.rounds()) {
-                long rounds = faults.get(number).isPermanent()
-                        ? Incident.NOT_MEASURED
-                        : recovered[number] < 0 ? unseen : recovered[number];
+                long observed = recovered[number] < 0 ? unseen : recovered[number];
+                long rounds = faults.get(number).isPermanent() ? Incident.NOT_MEASURED : observed;
                 incidents.add(new Incident(faults.get(number), injector.hit(number), rounds));
             }
         }

@@ -67,6 +67,7 @@ public final class ScenarioReader {
             "tree-gathers-troubled",
             "tree-keys",
             "tree-lookups",
+            "tree-one-liar",
             "tree-a-third-hides",
             "tree-leaders-hide",
             "tree-a-third-colludes",

@@ -21,6 +21,8 @@ class DefencesScenarioTest {
     @CsvSource({
         "one-liar, 10, ALL, true, 0",
         "one-liar, 20, ACCUSING, true, 0.05",
+        "one-liar, 10, IMPERSONATING, false, 0",
+        "tree-one-liar, 102, FORGING, true, 0",
         "a-third-colludes, 12, COLLUDING, true, 0"
     })
     void liarsDoNoHarm(String name, int agents, Behaviour behaviour, boolean pairKeys, double loss) {
