@@ -195,8 +195,11 @@ public final class Spans {
                 case TreeEvent.Counted _, TreeEvent.CountTimedOut _ -> count((TreeEvent) event);
                 case GatherEvent.Completed<?> e -> gather(e);
                 case IndexEvent.Answered e when e.first() -> lookup(e);
-                case TreeEvent _, TopEvent _, IndexEvent _, LegacyEvent _, FactEvent _, OwnersGone _, Refused _ ->
-                    change(event);
+                case TreeEvent _, TopEvent _, IndexEvent _, LegacyEvent _, FactEvent _, OwnersGone _ -> change(event);
+                case Refused e -> {
+                    change(e);
+                    fail(Vocabulary.error(e.reason()));
+                }
                 case SpreadEvent e -> multicast(e);
                 case DecisionEvent.Voted e ->
                     child(
