@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.reshape;
 
+import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.GroupPolls;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
@@ -83,6 +84,7 @@ public final class SenderChecks {
         if (signature == null || !valid) {
             local.refuse(from, signature == null ? Refusal.UNAUTHORISED : Refusal.FORGED_ORDER);
         } else if (isLeader(membership, signature.signer())
+                || isNewcomer(membership)
                 || isSeconded(membership, signature, from)
                 || isConfirmed(membership, order, signature.signer(), from)) {
             return order;
@@ -92,6 +94,15 @@ public final class SenderChecks {
             local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.NOT_THE_LEADER));
         }
         return null;
+    }
+
+    /**
+     * Returns whether this agent has just joined, and has yet to hear from a leader. A growing group splits before
+     * that, and may have too few other members to confirm the order.
+     */
+    private static boolean isNewcomer(LocalGroup membership) {
+        return membership.election().lastLeader() == HardState.NO_MEMBER
+                && membership.election().configuration().members().size() == 0;
     }
 
     /** A unit's non-voters know its leader only from the descriptor. */
