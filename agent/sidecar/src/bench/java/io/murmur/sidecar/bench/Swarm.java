@@ -9,8 +9,8 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.transport.EventLoops;
@@ -97,9 +97,23 @@ final class Swarm implements AutoCloseable {
                 .with(new Config.Agent(
                         "agent-" + number, bind, "", seeds, defaults.agent().leave()))
                 .with(new Config.Security(
-                        List.of(), "", signatures, seals, defaults.security().sendersMax(), 1, "", "", Config.Admission.KEY));
+                        List.of(),
+                        "",
+                        signatures,
+                        seals,
+                        defaults.security().sendersMax(),
+                        1,
+                        "",
+                        "",
+                        Config.Admission.KEY));
         nodes.add(Node.start(
-                config, keyring, new EphemeralStore(1 << 20), loops.next(), observers.apply(number), new Troubles(), Admission.OPEN));
+                config,
+                keyring,
+                new EphemeralStore(1 << 20),
+                loops.next(),
+                observers.apply(number),
+                new Troubles(),
+                Admission.OPEN));
     }
 
     /** Like the other overload, but also accepts {@code BATCH} for one signature per batch of updates. */
