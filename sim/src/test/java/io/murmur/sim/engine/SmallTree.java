@@ -42,7 +42,8 @@ final class SmallTree implements AutoCloseable {
         HierarchySettings small = lan.with(lan.formation().withGroups(groupMax, groupMin));
         NetworkConditions network = scenario.network().conditions(seed);
         Plan plan = new Plan(0, capacity, scenario.settings(), small, timing, seed, 1, capacity, network);
-        swarm = new Swarm(plan, (first, count) -> events);
+        swarm = new Swarm(
+                plan.withPairs(Boolean.getBoolean("campaign.pairKeys") ? capacity : 0), (first, count) -> events);
     }
 
     private SmallTree(Plan plan) {

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@link TreeChurn} for many seeds: {@code -Dcampaign.trees} of them, from {@code -Dcampaign.first}. */
+/** Runs {@link TreeChurn} for many seeds: {@code -Dcampaign.trees} of them, from {@code -Dcampaign.first}. {@code -Dcampaign.pairKeys=true} proves senders. */
 @Tag("campaign")
 class TopCampaignTest {
     @Test
