@@ -46,10 +46,11 @@ tests:
   - name: an agent that stays refused fires, and one that enrols within a minute does not
     interval: 1m
     input_series:
-      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="admission"}', values: "1x10"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="admission"}', values: "1x10 stale"}
       - {series: 'murmur_agent_troubles{job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_trouble="admission"}', values: "1 stale"}
     promql_expr_test:
       - expr: ALERTS{alertname="MurmurAdmissionFails"}
         eval_time: 7m
         exp_samples:
           - {labels: 'ALERTS{alertname="MurmurAdmissionFails", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurAdmissionFails"}', eval_time: 13m, exp_samples: []}
