@@ -110,7 +110,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -177,7 +177,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -366,7 +366,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -461,7 +461,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1126,7 +1126,7 @@ paths:
           description: "`busy`: The agent is busy. `questions`: Too many open questions."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1216,7 +1216,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1417,7 +1417,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1468,7 +1468,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2489,7 +2489,7 @@ paths:
           description: "`busy`: The agent is busy. `events`: Too many events."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2560,7 +2560,7 @@ paths:
           description: "`busy`: The agent is busy. `events`: Too many events."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2886,7 +2886,7 @@ paths:
           description: "`busy`: The agent is busy. `services`: Too many services."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2938,7 +2938,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3155,7 +3155,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3199,7 +3199,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."

@@ -71,7 +71,9 @@ final class AdmissionTroubles {
             case NO_PASSPORT -> "it has no passport. " + remedy;
             case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy;
             case REVOKED ->
-                "its passport is revoked. If the machine is safe, empty its data directory and give it a new passport";
+                admission.isIssuerRevoked()
+                        ? "the issuer of its passport is revoked. Give it a join token from another issuer"
+                        : "its passport is revoked. If the machine is safe, empty its data directory and give it a new passport";
             default -> "its passport is invalid there. Compare security.authority and the clocks of both agents";
         };
     }

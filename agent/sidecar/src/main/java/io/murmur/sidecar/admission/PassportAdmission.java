@@ -135,6 +135,12 @@ public final class PassportAdmission implements Admission {
         return validate(self, credential());
     }
 
+    /** Returns whether this agent's passport is revoked only because of an issuer. */
+    boolean isIssuerRevoked() {
+        Credential loaded = own == null ? null : own.loaded();
+        return loaded != null && revocations.covers(loaded) && revocations.get(OwnerKey.idOf(self)) == null;
+    }
+
     @Override
     public void refusedBy(Address peer, Refusal reason) {
         switch (reason) {

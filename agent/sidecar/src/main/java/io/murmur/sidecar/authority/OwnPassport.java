@@ -121,7 +121,7 @@ public final class OwnPassport {
                                 + ", according to this machine's clock, which may be wrong";
                     case EXPIRED ->
                         file + " expired at " + time(passport.untilMillis())
-                                + "; its grace period for admission lasts until "
+                                + "; the end of its grace period for admission is "
                                 + time(passport.untilMillis() + GRACE.toMillis());
                     case null -> file + " is for agent " + id(passport.key()) + ", and this one is " + id(self);
                 },
@@ -137,7 +137,7 @@ public final class OwnPassport {
                     "the agent has a passport until "
                             + time(credential.passport().untilMillis()));
         }
-        troubles.clear(Trouble.PASSPORT, file + " is valid again");
+        troubles.clear(Trouble.PASSPORT, file + " is valid now");
     }
 
     private void reject(String error, long nowMillis) {

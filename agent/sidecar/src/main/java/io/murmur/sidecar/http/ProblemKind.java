@@ -90,6 +90,10 @@ public enum ProblemKind {
             503,
             "The agent has not joined its swarm",
             "It has no state from the swarm yet. Retry, or use another agent."),
+    NOT_ADMITTED(
+            503,
+            "The swarm does not admit the agent",
+            "Its passport is missing, expired or revoked, so it accepts no writes."),
     LEAVING(503, "The agent is leaving", "A leaving agent accepts no writes."),
     NOT_RUNNING(503, "The agent is not responding", "The agent is overloaded or has stopped."),
     UNCOUNTED(503, "The count is unavailable", "No leader that knows the number of agents responded."),
@@ -129,7 +133,18 @@ public enum ProblemKind {
 
     /** The kinds that a write of an entry can return. */
     static final ProblemKind[] WRITING = {
-        KEY_SIZE, VALUE_SIZE, PRECONDITION, BUSY, CLOCK, IDENTITY, LEAVING, NOT_RUNNING, COPIES, FULL, NOT_SAVED
+        KEY_SIZE,
+        VALUE_SIZE,
+        PRECONDITION,
+        BUSY,
+        CLOCK,
+        IDENTITY,
+        NOT_ADMITTED,
+        LEAVING,
+        NOT_RUNNING,
+        COPIES,
+        FULL,
+        NOT_SAVED
     };
 
     final int status;

@@ -69,6 +69,7 @@ final class BatchRequests {
     }
 
     private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
+        Entries.requireAdmitted(node);
         return switch (Entries.await(node.write(drafts, request.creation()))) {
             case BatchOutcome.Written(List<Entry> applied) -> applied;
             case BatchOutcome.Rejected(WriteRejection reason, int draft) ->

@@ -89,6 +89,7 @@ public final class Entries {
     public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
             throws ApiException {
         keyHash(key, scope);
+        requireAdmitted(node);
         if (value.length > limits.valueBytesMax()) {
             return awaitEntry(node.putLarge(key, value, scope, lifetime, condition, creation));
         }
@@ -117,6 +118,7 @@ public final class Entries {
 
     Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
         get(key, scope);
+        requireAdmitted(node);
         return awaitEntry(node.delete(key, scope, condition, creation));
     }
 
@@ -234,6 +236,14 @@ public final class Entries {
 
     ConvergenceDocument convergence(byte[] key, Scope scope, boolean groupOnly) throws ApiException {
         return new Convergences(node).of(keyHash(key, scope), scope, groupOnly);
+    }
+
+    /** A write at an agent that the swarm refuses would spread later, even after a revocation and a new identity. */
+    static void requireAdmitted(Node node) throws ApiException {
+        String reason = node.troubles().reason(Trouble.ADMISSION);
+        if (!reason.isEmpty()) {
+            throw new ApiException(Problem.of(ProblemKind.NOT_ADMITTED, reason));
+        }
     }
 
     private Hash keyHash(byte[] key, Scope scope) throws ApiException {

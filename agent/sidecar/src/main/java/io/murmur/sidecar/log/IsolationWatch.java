@@ -102,7 +102,9 @@ public final class IsolationWatch implements Observer {
             }
             rejection = rejections >= REJECTIONS_MIN ? last : null;
         }
-        if (timedOut) {
+        if (!troubles.reason(Trouble.ADMISSION).isEmpty()) {
+            troubles.clear(Trouble.SEEDS, "the agent cannot join until it is admitted");
+        } else if (timedOut) {
             troubles.raise(Trouble.SEEDS, seedsReason());
         } else if (joined) {
             troubles.clear(Trouble.SEEDS, "a seed has responded, or none is left to wait for");

@@ -19,7 +19,7 @@ final class Reasons {
             case TERM -> "a term that no election can have reached";
             case GROUP -> "a group that too few of its nodes confirm";
             case UNAUTHORISED -> "a message that the sender has no authority to send";
-            case GREETING -> "an invalid greeting";
+            case GREETING -> "an invalid or outdated greeting";
             case RATE -> "greetings or enrolments above the rate limit";
             case NO_PASSPORT -> "an agent without a passport";
             case INVALID_PASSPORT -> "an invalid passport";

@@ -107,6 +107,10 @@ class AdmissionIT {
             Eventually.until(() -> isGone(swarm, 2));
             Eventually.until(() -> trouble(revoked).startsWith("this agent is not admitted: its passport is revoked"));
             assertFalse(swarm.hasPeers(2));
+            assertTrue(swarm.command(2, "put", "late", "write").err().contains("its passport is revoked"));
+            assertTrue(swarm.command(0, "revoke", "--member=0123456789abcdef", swarm.keyOption())
+                    .err()
+                    .contains("no member has the id"));
         }
     }
 

@@ -4,6 +4,7 @@ import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.testing.Topology;
 import java.nio.file.Path;
@@ -33,6 +34,8 @@ final class PassportSwarm implements AutoCloseable {
             issue(agent);
         }
         awaitMembers();
+        Eventually.until(() -> agents.values().stream()
+                .allMatch(agent -> agent.node().troubles().ready()));
     }
 
     /** Starts an agent, or restarts it at the same address. */

@@ -75,21 +75,22 @@ public final class RevokeCommand extends ApiCommand {
     /** Members choose their own names, so an id is never looked up as one, and a shared name is rejected. */
     private long id(String member) {
         OptionalLong given = GatherParameters.id(member);
-        if (given.isPresent()) {
-            return given.getAsLong();
-        }
-        MembersDocument found =
-                new MemberPages(client(), "&name=" + Client.escaped(member), Duration.ZERO).readAll(NAMESAKES_MAX);
+        String field = given.isPresent() ? "id" : "name";
+        MembersDocument found = new MemberPages(client(), "&" + field + "=" + Client.escaped(member), Duration.ZERO)
+                .readAll(NAMESAKES_MAX);
         warnIfPartial(found.coverage());
         List<String> ids = found.members().stream()
-                .filter(each -> each.name().equals(member))
+                .filter(each -> given.isPresent()
+                        ? each.id().equalsIgnoreCase(member)
+                        : each.name().equals(member))
                 .map(MemberDocument::id)
                 .toList();
         if (ids.size() != 1) {
             throw new Failure(
                     Failure.NEGATIVE,
                     ids.isEmpty()
-                            ? "no member has the name " + member + "; see `murmur members`, or specify its id"
+                            ? "no member has the " + field + " " + member
+                                    + "; see `murmur members`. `murmur ca revoke --id` revokes an agent that is not a member"
                             : "several members have the name " + member + "; specify one by id: "
                                     + String.join(", ", ids));
         }
