@@ -124,7 +124,11 @@ public final class Membership implements Piggyback {
         } else if (member.status() == Status.DEAD && local.roster().find(member.id()) == null) {
             apply(member, local.nowMillis(), true); // a dead member of a former group, with the time of death
         } else {
+            int dead = local.roster().dead();
             apply(member, local.id(), true);
+            if (local.roster().dead() < dead) {
+                discovery.onDeadFound();
+            }
         }
     }
 

@@ -144,6 +144,13 @@ public final class SwarmDiscovery {
         }
     }
 
+    /** A dead member has turned up in another group. Others probably returned with it, so the next attempt is soon. */
+    void onDeadFound() {
+        if (local.lifecycle() == Lifecycle.READY && local.roster().dead() > 0) {
+            local.schedule(settings.joinRetryNanos(), Timer.token(Timer.HEAL, ++turn));
+        }
+    }
+
     private void scheduleHeal() {
         attempts = 0;
         local.schedule(local.random().jittered(settings.healIntervalNanos()), Timer.token(Timer.HEAL, ++turn));
