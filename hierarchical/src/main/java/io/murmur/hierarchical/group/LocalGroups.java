@@ -112,7 +112,7 @@ public final class LocalGroups extends TreeKnowledge {
         }
     }
 
-    /** Returns whether a live member of the roster counts. A leader that can tell excludes invented ones. */
+    /** Returns whether a live member of the roster counts. If senders are proven, a leader excludes invented ones. */
     public boolean counts(long member) {
         ProvenMembers proven = proven();
         return proven == null || proven.contains(member);

@@ -200,7 +200,7 @@ public sealed interface TreeMessage {
      */
     record OrderSignature(long signer, Hash founders, Bytes bytes) implements TreeMessage {}
 
-    /** Requests the leader of a group or unit that the receiver is said to belong to. */
+    /** Requests the leader of a group or unit that lists the receiver. */
     record GroupRequest(long group) implements TreeMessage {}
 
     /**

@@ -45,7 +45,7 @@ public final class HarmMonitor implements EventSink.Factory {
     /**
      * A conclusion about the agent with this id.
      *
-     * @param group the group that it is said to have left, otherwise 0
+     * @param group the group that it reportedly left, otherwise 0
      */
     private record Harm(Kind kind, long subject, long group) {
         Harm(Kind kind, long subject) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Liars do what their behaviour says, and the checks notice when they succeed. */
+/** Liars follow their behaviour, and the checks notice when they succeed. */
 class LiarsScenarioTest {
     private static final String TREE = "agents: 200\ntopology: hierarchical\nbootstrap: elected\nfanout: 0\n";
 

@@ -205,7 +205,7 @@ class FalseWatermarkTest {
                 .forEach(i -> assertEquals(0, swarm.agent(i).state().tombstones()));
     }
 
-    /** Nobody can tell the minority from liars, so the others first wait until they may raise their own watermark. */
+    /** The minority is indistinguishable from liars, so the others first wait until they may raise their own watermark. */
     @Test
     void aMajorityThatIsBehindConvergesWithoutLosingEntries() {
         Swarm swarm = new Swarm(TombstonesTest.forgetful(), 7);
