@@ -127,7 +127,7 @@ class PassportAdmissionTest {
         PassportAdmission admission = start("passport");
         assertNull(admission.check(store.owner().publicKey(), admission.credential()));
         assertEquals("", trouble(admission, false));
-        assertTrue(troubles.reason(Trouble.PASSPORT).contains("lasts until 2027-02-07T00:00:00Z"));
+        assertTrue(troubles.reason(Trouble.PASSPORT).contains("for admission is 2027-02-07T00:00:00Z"));
         assertTrue(troubles.ready());
 
         now = now.plusMillis(1);
