@@ -101,10 +101,14 @@ class EventsIT extends InBothTopologies {
     @Test
     void aQueryCollectsAResponseFromEachTargetedAgent() throws Exception {
         Requests ada = Requests.to(swarm.agents().get(0));
-        HttpResponse<String> all =
-                ada.send(ada.request("/v1/queries/version?within=20s").POST(BodyPublishers.noBody()));
-        assertEquals(200, all.statusCode(), all.body());
-        QueryDocument query = Json.read(all.body(), QueryDocument.class);
+        QueryDocument query;
+        do { // a tree that is changing cannot count its agents, and gives no total
+            swarm.awaitMembers();
+            HttpResponse<String> all =
+                    ada.send(ada.request("/v1/queries/version?within=20s").POST(BodyPublishers.noBody()));
+            assertEquals(200, all.statusCode(), all.body());
+            query = Json.read(all.body(), QueryDocument.class);
+        } while (query.asked() == null);
         assertEquals(List.of(swarm.size(), swarm.size()), Arrays.asList(query.asked(), query.answered()));
         assertEquals(
                 List.of("agent-0 " + Build.VERSION, "agent-1 " + Build.VERSION),

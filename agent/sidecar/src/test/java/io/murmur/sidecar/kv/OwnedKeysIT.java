@@ -17,6 +17,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import io.murmur.sidecar.testing.Topology;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
@@ -175,6 +176,8 @@ class OwnedKeysIT extends InBothTopologies {
     })
     void rejectsAnInvalidWriteWithAOneLineMessage(int status, String kind, String path, String expected)
             throws Exception {
+        // in a tree, names resolve through a gather that may be partial or cached
+        Eventually.until(() -> api(0).put("/v1/entries/" + path, "value").statusCode() == status);
         HttpResponse<String> response = api(0).put("/v1/entries/" + path, "value");
         assertEquals(kind, kind(status, response));
         String detail = assertProblem(status, response).detail();

@@ -12,11 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A running ledger switches to passports, and then shuts out a revoked agent. */
+/**
+ * A running ledger switches to passports, and then shuts out a revoked agent. A campaign test because a ledger can
+ * outlast its agent's stop timeout during the switch, and then keeps its directory locked in this JVM.
+ */
+@Tag("campaign")
 @Timeout(240)
 class LedgerAdmissionIT {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");
