@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** The certificate that this agent presents, and those of its peers that it accepts. Thread-safe. */
 final class Certificates {
-    /** Far more than a ledger has agents. Beyond it, all connections are reopened and checked anew. */
+    /** Far more than a ledger has agents. Beyond it, all connections are reopened and revalidated. */
     private static final int ACCEPTED_MAX = 4_096;
 
     private final Supplier<List<Bytes>> secrets;

@@ -2,7 +2,7 @@ package io.murmur.protocol.membership;
 
 import io.murmur.protocol.roster.Member;
 
-/** A claim that takes effect only if this agent's own probe bears it out. */
+/** A claim that takes effect only if this agent's own probe confirms it. */
 sealed class Check permits Suspicion {
     /** What is checked, which decides how the member is probed. */
     enum Kind {
