@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 from pathlib import Path
 from typing import Any, ClassVar
 
@@ -9,6 +10,7 @@ import yaml
 
 from container import Container, Image
 from support import (
+    MODULE,
     SOURCES,
     Word,
     WorkspaceTest,
@@ -105,6 +107,7 @@ class Pod:
 
 class KubernetesTest(WorkspaceTest):
     image: ClassVar[Image]
+    launcher: ClassVar[Path]
     secret: ClassVar[dict[str, str]]
     token: ClassVar[dict[str, str]]
 
@@ -114,8 +117,8 @@ class KubernetesTest(WorkspaceTest):
         program("helm")
         cls.start_api_server()
         cls.image = Image(cls.work)
-        launcher = cls.image.root / "usr/lib/murmur/bin/murmur"
-        cls.token = {"Authorization": "Bearer " + run(launcher, "token", "apps", "write")}
+        cls.launcher = cls.image.root / "usr/lib/murmur/bin/murmur"
+        cls.token = {"Authorization": "Bearer " + run(cls.launcher, "token", "apps", "write")}
         cls.secret = {"swarm.key": swarm_key(), "murmur.tokens": Path("murmur.tokens").read_text()}
         run("ip", "link", "add", "pods", "up", "type", "bridge")
         cls.addClassCleanup(run, "ip", "link", "delete", "pods")
@@ -245,6 +248,25 @@ class KubernetesTest(WorkspaceTest):
         self.assertEqual(5, after["spec"]["replicas"])
         self.assertEqual(before["spec"]["template"], after["spec"]["template"])
         self.admit("upgrade", after, 1)
+
+    def test_the_manuals_values_for_join_tokens_give_a_valid_configuration(self) -> None:
+        page = (MODULE.parents[1] / "docs/operate/enrolment.md").read_text()
+        (example,) = re.findall(r"```yaml\n(config:.*?)```", page, re.DOTALL)
+        values = write(Path("enrolment.yaml"), example)
+        rendered = self.helm("template", CHART, "--values", values, "--set", "ledger.enabled=true")
+        configs = [item["data"]["murmur.yaml"] for item in yaml.safe_load_all(rendered) if item["kind"] == "ConfigMap"]
+        self.assertEqual(2, len(configs))
+
+        secret = self.work / "secret"
+        for name, text in self.secret.items():
+            write(secret / name, text, 0o440)
+        run(self.launcher, "ca", "init", "--out", secret)
+        env = {"MURMUR_STORE_DATA_DIR": str(self.work)}  # the image sets it
+        for config in configs:
+            self.assertIn("joinTokenFile", config)
+            file = write(Path("enrolling.yaml"), re.sub("/(etc|run)/murmur", str(self.work), config))
+            result = run(self.launcher, "agent", "--check-config", "--config", file, env=env)
+            self.assertEqual("the configuration is valid", result)
 
     def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
         self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true")

@@ -47,9 +47,6 @@ public record Config(
                 "gossip.tombstone must be at least " + new ConfigDuration(tombstoneNanosMin)
                         + ", the time needed to detect a partition");
         Check.that(
-                security.passport.isEmpty() || !store.dataDir.isEmpty(),
-                "security.passport needs store.dataDir: without it the agent has a new identity after each restart");
-        Check.that(
                 !services.metrics() || !telemetry.prometheus().isEmpty(),
                 "services.metrics needs telemetry.prometheus: the endpoint to publish");
     }

@@ -41,9 +41,8 @@ public final class Preflight {
                             + " and api.tokens to authenticate them");
         }
         checkApiFiles(config.api());
+        checkStore(config);
         if (config.ledger().enabled()) {
-            // checked here, not when the file is parsed, because a flag or a variable often sets the directory
-            rejectIf(config.store().dataDir().isEmpty(), "ledger.bind needs store.dataDir: the ledger is stored there");
             resolve("ledger.bind", HostPort.parse(config.ledger().bind()));
             config.ledger()
                     .machines()
@@ -73,7 +72,16 @@ public final class Preflight {
         config.events()
                 .handlers()
                 .forEach(handler -> checkExecutable(handler.run().getFirst()));
-        if (!config.store().dataDir().isEmpty()) {
+    }
+
+    /** Checked here, not when the file is parsed, because a flag or a variable often sets the directory. */
+    private static void checkStore(Config config) {
+        if (config.store().dataDir().isEmpty()) {
+            rejectIf(config.ledger().enabled(), "ledger.bind needs store.dataDir: the ledger is stored there");
+            rejectIf(
+                    !config.security().passport().isEmpty(),
+                    "security.passport needs store.dataDir: without it the agent has a new identity after each restart");
+        } else {
             checkDataDirectory(Path.of(config.store().dataDir()).toAbsolutePath());
         }
     }

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +28,18 @@ class PreflightTest {
         Config config = config(text);
         return String.valueOf(assertThrows(IllegalArgumentException.class, () -> Preflight.check(config))
                 .getMessage());
+    }
+
+    @Test
+    void aPassportNeedsADataDirectoryWhichAVariableMaySet(@TempDir Path data) throws Exception {
+        Path authority = data.resolve("authority.pub");
+        SwarmFile.AUTHORITY.create(
+                authority, OwnerKey.generate(new SecureRandom(), new Hasher()).publicKey());
+        String yaml = "security: {authority: '%s', passport: agent.passport}".formatted(authority);
+
+        Preflight.check(ConfigReader.read("murmur.yaml", yaml, Map.of("MURMUR_STORE_DATA_DIR", data.toString())));
+        String message = rejection(yaml);
+        assertTrue(message.startsWith("security.passport needs store.dataDir"), message);
     }
 
     @Test
