@@ -12,9 +12,12 @@ import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntPredicate;
@@ -27,7 +30,10 @@ class LegacyAgentsScenarioTest {
     private static final int AGENTS = 24;
 
     private static MixedSwarm tree(long seed, IntPredicate isOld) {
-        MixedSwarm mixed = new MixedSwarm(Settings.lan(), 6, seed);
+        return grow(new MixedSwarm(Settings.lan(), 6, seed), isOld);
+    }
+
+    private static MixedSwarm grow(MixedSwarm mixed, IntPredicate isOld) {
         for (int i = 0; i < AGENTS; i++) {
             mixed.join(isOld.test(i) ? OLD_TREE : TREE, i == 0 ? new int[0] : new int[] {0});
         }
@@ -58,6 +64,19 @@ class LegacyAgentsScenarioTest {
             mixed.join(TREE, 2, 3);
             mixed.holds("no legacy agent", 10, agent -> isClear(mixed, agent));
         }
+    }
+
+    @Test
+    void noMemberPosesAsAnOldAgentOnceSendersAreProven() {
+        MixedSwarm mixed = new MixedSwarm(Settings.lan(), 6, 1);
+        mixed.swarm.proveSenders();
+        grow(mixed, agent -> agent % 2 == 0);
+        mixed.write(1, MarkerKey.OLD_RELEASE);
+
+        mixed.holds("no legacy agent", 20, agent -> mixed.kind(agent) == OLD_TREE || isClear(mixed, agent));
+        List<Entry> entries = new ArrayList<>();
+        mixed.swarm.agent(3).state().forEach(Scope.SWARM, entries::add);
+        assertTrue(entries.stream().anyMatch(MarkerKey.OLD_RELEASE::matches), "the false marker has spread");
     }
 
     private static boolean isClear(MixedSwarm mixed, int agent) {

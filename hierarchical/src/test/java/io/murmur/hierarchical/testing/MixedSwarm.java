@@ -10,6 +10,7 @@ import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.legacy.MarkerKey;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.agent.Settings;
@@ -45,6 +46,7 @@ public final class MixedSwarm {
     private final long seed;
     private final Map<Integer, Kind> kinds = new HashMap<>();
     private final Map<Integer, MemoryStore> stores = new HashMap<>();
+    private final Map<Integer, AgentContext> contexts = new HashMap<>();
     private final Map<Integer, Hierarchy> hierarchies = new HashMap<>();
 
     /** How an agent runs. */
@@ -134,6 +136,7 @@ public final class MixedSwarm {
     }
 
     private Hierarchy hierarchy(int index, AgentContext local) {
+        contexts.put(index, local);
         MemoryStore store = stores.computeIfAbsent(index, _ -> new MemoryStore());
         hierarchies.put(index, new Hierarchy(local, tree, KnownTree.NONE, store, ValueInterner.NONE));
         return hierarchy(index);
@@ -160,6 +163,11 @@ public final class MixedSwarm {
 
     public Hierarchy hierarchy(int index) {
         return Objects.requireNonNull(hierarchies.get(index));
+    }
+
+    /** Makes a tree agent write a marker, whatever it has witnessed. */
+    public void write(int index, MarkerKey marker) {
+        marker.write(Objects.requireNonNull(contexts.get(index)));
     }
 
     /** Returns the running agents. */
