@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class PassportAdmission implements Admission {
     /** Exceeds the roster of a tree's agent, and of most flat swarms. */
     private static final int ADMISSIBLE_MAX = 4_096;
+
+    /** How long a revoked agent keeps sending. It may be the only one that has the revocation, and must spread it. */
+    static final int REVOKED_TICKS_MAX = 30;
 
     private final boolean required;
 
@@ -53,6 +57,7 @@ public final class PassportAdmission implements Admission {
 
     private final AtomicBoolean notified = new AtomicBoolean();
     private final AtomicBoolean pending = new AtomicBoolean();
+    private final AtomicInteger revokedTicks = new AtomicInteger();
     private volatile @Nullable Rejection rejection;
     private volatile BiConsumer<Address, Revocation> onRevoked = (_, _) -> {};
 
@@ -135,10 +140,20 @@ public final class PassportAdmission implements Admission {
         return validate(self, credential());
     }
 
+    /** Once the swarm's key is rotated, the datagrams of a revoked agent would raise the trouble {@code key} at others. */
+    @Override
+    public boolean sends() {
+        return revokedTicks.get() < REVOKED_TICKS_MAX || !isRevoked();
+    }
+
+    private boolean isRevoked() {
+        Credential loaded = own == null ? null : own.loaded();
+        return loaded != null && revocations.covers(loaded);
+    }
+
     /** Returns whether this agent's passport is revoked only because of an issuer. */
     boolean isIssuerRevoked() {
-        Credential loaded = own == null ? null : own.loaded();
-        return loaded != null && revocations.covers(loaded) && revocations.get(OwnerKey.idOf(self)) == null;
+        return isRevoked() && revocations.get(OwnerKey.idOf(self)) == null;
     }
 
     @Override
@@ -201,6 +216,10 @@ public final class PassportAdmission implements Admission {
         return valid;
     }
 
+    Bytes authority() {
+        return authority;
+    }
+
     public Revocations revocations() {
         return revocations;
     }
@@ -223,6 +242,7 @@ public final class PassportAdmission implements Admission {
     }
 
     void tick() {
+        revokedTicks.set(required && isRevoked() ? revokedTicks.get() + 1 : 0);
         notified.set(false);
         if (pending.getAndSet(false)) {
             notifyListeners();

@@ -26,6 +26,11 @@ public interface Admission {
     /** Returns what this agent presents in its next greeting, which may be empty. */
     Bytes credential();
 
+    /** Returns whether this agent sends its kernel's datagrams. It responds to greetings either way. */
+    default boolean sends() {
+        return true;
+    }
+
     /** Returns why the agent with an Ed25519 key is refused, or null to admit it. Calls are rate-limited. */
     @Nullable
     Refusal check(Bytes publicKey, Bytes credential);

@@ -36,6 +36,7 @@ public final class SecureChannel {
     private static final long SESSION_NANOS_MIN = 1_000_000_000L;
 
     private final boolean required;
+    private final Admission admission;
     private final LongSupplier clock;
     private final ChannelObserver observer;
     private final Envelope envelope;
@@ -67,6 +68,7 @@ public final class SecureChannel {
         int mtu = config.transport().mtu().intBytes();
         SecureRandom random = new SecureRandom();
         this.required = versionMin == Envelope.PAIRED;
+        this.admission = keys.admission;
         this.clock = clock;
         this.observer = observer;
         // older versions are still authenticated, so that only members are greeted
@@ -97,6 +99,9 @@ public final class SecureChannel {
 
     /** Sends a datagram, or queues it until the peer has a pair key. Overwrites the stamp's room before it. */
     public void send(Address to, byte[] bytes, int offset, int length) {
+        if (!admission.sends()) {
+            return;
+        }
         long now = clock.getAsLong();
         if (trySend(to, bytes, offset, length, now)) {
             if (DatagramPeek.isProbe(bytes, offset, length)) {

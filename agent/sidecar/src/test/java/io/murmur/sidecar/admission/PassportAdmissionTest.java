@@ -2,6 +2,7 @@ package io.murmur.sidecar.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,6 +43,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PassportAdmissionTest {
     private static final Duration MONTH = Duration.ofDays(30);
@@ -134,6 +137,25 @@ class PassportAdmissionTest {
         assertEquals(Refusal.EXPIRED_PASSPORT, admission.check(store.owner().publicKey(), admission.credential()));
         assertTrue(trouble(admission, false).contains("the grace period have expired"));
         assertFalse(troubles.ready());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"passport", "key"})
+    void aRevokedAgentThatNeedsAPassportStopsSendingUntilItHasAnother(String mode) throws IOException {
+        Passport first = issue(store.owner());
+        SwarmFile.PASSPORT.replace(file(), first);
+        PassportAdmission admission = start(mode);
+        admission.revocations().add(authority.revoke(first));
+        for (int tick = 0; tick < PassportAdmission.REVOKED_TICKS_MAX; tick++) {
+            assertTrue(admission.sends());
+            admission.tick();
+        }
+        assertEquals(!admission.isRequired(), admission.sends());
+
+        now = now.plusSeconds(1);
+        SwarmFile.PASSPORT.replace(file(), issue(store.owner()));
+        assertNotNull(admission.reload());
+        assertTrue(admission.sends());
     }
 
     @Test

@@ -12,12 +12,14 @@ import io.murmur.sidecar.pair.Wire.End;
 import io.murmur.sidecar.pair.Wire.Packet;
 import io.murmur.sidecar.security.Envelope;
 import io.murmur.sidecar.security.KeyAgreement;
+import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.PairKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -48,6 +50,7 @@ class GreetingTest {
         final List<Refusal> denials = new ArrayList<>();
         Bytes own;
         boolean required = true;
+        boolean sends = true;
         int checks;
 
         Tickets(Bytes own) {
@@ -63,6 +66,11 @@ class GreetingTest {
         public @Nullable Refusal check(Bytes publicKey, Bytes credential) {
             checks++;
             return !required || credential.equals(TICKET) ? null : Refusal.NO_PASSPORT;
+        }
+
+        @Override
+        public boolean sends() {
+            return sends;
         }
 
         @Override
@@ -130,6 +138,24 @@ class GreetingTest {
 
         assertEquals(List.of(OpenResult.OPENED), ada.results);
         assertTrue(bob.reaches(ada));
+    }
+
+    @Test
+    void anAgentThatHasStoppedSendingIsNotSeenUnderTheOldKey() {
+        assertTrue(ada.reaches(bob));
+        bob.channel.evictIf(_ -> true);
+        bob.channel.keyring(Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom()))));
+        bob.results.clear();
+        adasTickets.sends = false;
+
+        assertFalse(ada.reaches(bob));
+        ada.channel.greetAgain();
+        assertFalse(ada.reaches(bob));
+        assertEquals(List.of(), bob.results);
+
+        adasTickets.sends = true;
+        assertFalse(ada.reaches(bob));
+        assertTrue(bob.results.contains(OpenResult.OTHER_KEY));
     }
 
     @Test
