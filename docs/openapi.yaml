@@ -1430,6 +1430,17 @@ paths:
     post:
       operationId: postRevocations
       summary: Publishes a revocation. The body is a file that `murmur ca revoke` writes.
+      parameters:
+        - name: force
+          in: query
+          required: false
+          description: "Whether to revoke an issuer, and with it every passport that it issued."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       requestBody:
         required: true
         content:
@@ -1457,6 +1468,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`issuer`: The agent is an issuer."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."

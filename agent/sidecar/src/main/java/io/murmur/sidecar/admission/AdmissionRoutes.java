@@ -16,18 +16,20 @@ import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admission.AdmissionDocuments.AdmissionDocument;
 import io.murmur.sidecar.admission.AdmissionDocuments.RevocationDocument;
 import io.murmur.sidecar.admission.AdmissionDocuments.RevocationsDocument;
+import io.murmur.sidecar.authority.Delegation;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.voting.VotingPreconditions;
@@ -35,23 +37,32 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
-/** The routes for passports and revocations. */
-public record AdmissionRoutes(Node node, Entries entries, PassportAdmission admission) implements Feature {
+/**
+ * The routes for passports and revocations.
+ *
+ * @param delegations returns the unverified delegation that the agent with an id has published, or null
+ */
+public record AdmissionRoutes(
+        Node node, Entries entries, PassportAdmission admission, LongFunction<@Nullable Delegation> delegations)
+        implements Feature {
     private static final int NAMES_MAX = 20;
+    private static final Parameter FORCE =
+            Parameter.flag("force", "Whether to revoke an issuer, and with it every passport that it issued.");
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.post(
-                                "/v1/revocations",
-                                request -> ApiResponse.json(200, publish(request.body(), request.creation())))
+                Route.post("/v1/revocations", request -> ApiResponse.json(200, publish(request)))
                         .role(AccessRole.ADMIN)
                         .summary("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
+                        .parameters(FORCE)
                         .binaryRequestBody()
                         .responds(RevocationDocument.class)
                         .writesEntries()
-                        .problems(NO_AUTHORITY, FORGED),
+                        .problems(NO_AUTHORITY, FORGED, ProblemKind.ISSUER),
                 Route.get("/v1/revocations", _ -> ApiResponse.json(200, list()))
                         .summary("Lists the revocations that the agent has received.")
                         .responds(RevocationsDocument.class)
@@ -86,22 +97,37 @@ public record AdmissionRoutes(Node node, Entries entries, PassportAdmission admi
                 .toList());
     }
 
-    private RevocationDocument publish(byte[] body, Creation creation) throws ApiException {
+    private RevocationDocument publish(ApiRequest request) throws ApiException {
         VotingPreconditions needs = new VotingPreconditions(node);
         needs.requireAuthority();
-        Revocation revocation = read(body);
+        Revocation revocation = read(request.body());
         Hasher hasher = new Hasher();
         needs.requireSigned(authority -> revocation.isSignedBy(authority, new VoteSignatures(), hasher));
         if (admission.isFull() && admission.revocations().get(revocation.id(hasher)) == null) {
             throw new ApiException(Problem.of(ProblemKind.FULL, AdmissionTroubles.FULL));
         }
+        if (!Boolean.parseBoolean(request.choice(FORCE))) {
+            requireNoIssuer(revocation.id(hasher));
+        }
         byte[] key = Passports.key(node.publicKey(), revocation, hasher);
         Revocation published = Revocation.read(value(key));
         // An earlier revocation must not overwrite a later one, which covers more passports.
         if (published == null || published.fromMillis() < revocation.fromMillis()) {
-            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
+            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, request.creation());
         }
         return document(revocation);
+    }
+
+    /** The signature is checked, so that a member cannot deter its own revocation by posing as an issuer. */
+    private void requireNoIssuer(long id) throws ApiException {
+        Delegation delegation = admission.revocations().get(id) == null ? delegations.apply(id) : null;
+        if (delegation != null && delegation.isSignedBy(admission.authority(), new VoteSignatures(), new Hasher())) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.ISSUER,
+                    "revoking " + Encodings.hex(id)
+                            + " also cuts off every agent whose passport it issued or renewed. If it is compromised, repeat with"
+                            + " --force; otherwise stop it without revoking it"));
+        }
     }
 
     private RevocationDocument document(Revocation revocation) {

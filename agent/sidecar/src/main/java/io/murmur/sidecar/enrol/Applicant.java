@@ -137,7 +137,7 @@ final class Applicant {
         } else if (held == null) {
             JoinToken token = environment.token(); // without one, look again at the next tick
             backOff();
-            send(resolve(token.issuer()), EnrolmentRequest.of(nonce, key, name, token));
+            send(resolve(token.issuer()), EnrolmentRequest.of(nonce, trust.authority(), key, name, token));
         } else {
             backOff();
             renew(held);
@@ -156,7 +156,9 @@ final class Applicant {
         if (issuers.isEmpty()) {
             throw new IOException("the swarm has no issuer with a valid delegation for this agent's principal");
         }
-        send(issuers.get((attempts - 1) % issuers.size()), EnrolmentRequest.of(nonce, key, name, credential));
+        send(
+                issuers.get((attempts - 1) % issuers.size()),
+                EnrolmentRequest.of(nonce, trust.authority(), key, name, credential));
     }
 
     private static Address resolve(HostPort issuer) throws IOException {

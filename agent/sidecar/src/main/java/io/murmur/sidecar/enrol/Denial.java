@@ -14,7 +14,8 @@ enum Denial {
     INVALID_PASSPORT(6, Refusal.INVALID_PASSPORT, "the passport is invalid, or of another principal"),
     NO_DELEGATION(7, null, "the issuer has no valid delegation"),
     DELEGATION_ENDS(8, null, "the issuer's delegation does not outlast the passport"),
-    DISK(9, null, "the issuer cannot write to its disk");
+    DISK(9, null, "the issuer cannot write to its disk"),
+    OTHER_AUTHORITY(10, Refusal.JOIN_TOKEN, "the agent and the issuer have different keys in security.authority");
 
     /** Its number in a response. */
     final int code;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * no traffic towards a spoofed address. A replay gains nothing: the passport is useless without the agent's key.
  *
  * @param nonce matches the response to the request
+ * @param authority the id of the key in the agent's {@code security.authority}
  * @param key the agent's public key
  * @param name the agent's name
  * @param renewed the passport to renew; null if the agent presents a token
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EnrolmentRequest(
         long nonce,
+        long authority,
         Bytes key,
         String name,
         @Nullable Credential renewed,
@@ -36,30 +38,37 @@ record EnrolmentRequest(
     private static final int SIGNATURE_BYTES = 64;
 
     /** Creates a request for a first passport. */
-    static EnrolmentRequest of(long nonce, OwnerKey agent, String name, JoinToken token) {
-        Hash subject = new EnrolmentRequest(nonce, agent.publicKey(), name, null, token.id(), Bytes.NONE, Bytes.NONE)
-                .subject();
-        return new EnrolmentRequest(
-                nonce, agent.publicKey(), name, null, token.id(), token.key().sign(subject), agent.sign(subject));
+    static EnrolmentRequest of(long nonce, Bytes authority, OwnerKey agent, String name, JoinToken token) {
+        EnrolmentRequest request = unsigned(nonce, authority, agent, name, null, token.id());
+        return request.signed(token.key().sign(request.subject()), agent);
     }
 
     /** Creates a request to renew a passport. */
-    static EnrolmentRequest of(long nonce, OwnerKey agent, String name, Credential renewed) {
-        Hash subject =
-                new EnrolmentRequest(nonce, agent.publicKey(), name, renewed, 0, Bytes.NONE, Bytes.NONE).subject();
-        return new EnrolmentRequest(nonce, agent.publicKey(), name, renewed, 0, Bytes.NONE, agent.sign(subject));
+    static EnrolmentRequest of(long nonce, Bytes authority, OwnerKey agent, String name, Credential renewed) {
+        return unsigned(nonce, authority, agent, name, renewed, 0).signed(Bytes.NONE, agent);
+    }
+
+    private static EnrolmentRequest unsigned(
+            long nonce, Bytes authority, OwnerKey agent, String name, @Nullable Credential renewed, long token) {
+        return new EnrolmentRequest(
+                nonce, OwnerKey.idOf(authority), agent.publicKey(), name, renewed, token, Bytes.NONE, Bytes.NONE);
+    }
+
+    private EnrolmentRequest signed(Bytes byToken, OwnerKey agent) {
+        return new EnrolmentRequest(nonce, authority, key, name, renewed, token, byToken, agent.sign(subject()));
     }
 
     /** Returns the hash that the agent and the token sign. */
     Hash subject() {
-        byte[] bytes = unsigned().toArray();
+        byte[] bytes = signedFields().toArray();
         return new Hasher().hash(Domain.ENROLMENT, bytes, 0, bytes.length);
     }
 
-    private RecordWriter unsigned() {
+    private RecordWriter signedFields() {
         return new RecordWriter()
                 .u8(FORMAT)
                 .u64(nonce)
+                .u64(authority)
                 .bytes(key)
                 .text(name)
                 .sized(renewed == null ? Bytes.NONE : renewed.encode())
@@ -67,7 +76,7 @@ record EnrolmentRequest(
     }
 
     Bytes encode() {
-        RecordWriter to = unsigned().sized(tokenSignature).bytes(signature);
+        RecordWriter to = signedFields().sized(tokenSignature).bytes(signature);
         return to.bytes(Bytes.of(new byte[Math.max(0, EnrolmentResponse.BYTES_MAX - to.length())]))
                 .toBytes();
     }
@@ -77,6 +86,7 @@ record EnrolmentRequest(
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);
         EnrolmentRequest request = new EnrolmentRequest(
+                from.u64(),
                 from.u64(),
                 from.bytes(EpochVoter.KEY_BYTES),
                 from.text(Member.NAME_BYTES_MAX),

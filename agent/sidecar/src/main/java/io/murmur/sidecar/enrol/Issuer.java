@@ -66,6 +66,10 @@ final class Issuer {
         if (current == null) {
             return deny(from, request, Denial.NO_DELEGATION);
         }
+        if (request.authority() != OwnerKey.idOf(trust.authority())) {
+            // The agent would reject the passport, and a use of the token would be lost.
+            return deny(from, request, Denial.OTHER_AUTHORITY);
+        }
         Credential renewed = request.renewed();
         Denial denial = renewed == null ? redeem(request, nowMillis) : checkRenewal(request, renewed, current);
         if (denial != null) {

@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The entries in which issuers publish their delegation and address, so that agents can renew at any of them. */
-final class IssuerDirectory {
+public final class IssuerDirectory {
     private static final String NAME = OwnedName.RESERVED + "issuer";
 
     private final Node node;
@@ -57,6 +57,18 @@ final class IssuerDirectory {
         this.node = node;
         this.trust = trust;
         this.publisher = new Publisher(node);
+    }
+
+    /** Returns the delegation that an agent has published, or null. Verifies no signature, and scans the whole state. */
+    public static @Nullable Delegation delegationOf(Node node, long agent) {
+        List<Delegation> found = new ArrayList<>();
+        node.view().state().forEach(Scope.SWARM, entry -> {
+            Listing listing = entry.owner() == agent ? Listing.of(entry) : null;
+            if (listing != null) {
+                found.add(listing.delegation);
+            }
+        });
+        return found.isEmpty() ? null : found.getFirst();
     }
 
     /** Lists this agent as an issuer, or removes it if it has no delegation. */

@@ -57,6 +57,10 @@ public enum ProblemKind {
             409,
             "The change of keys has no valid permit",
             "With an authority and `security.envelopeMin: 3`, only an agent with a permit changes the swarm's keys."),
+    ISSUER(
+            409,
+            "The agent is an issuer",
+            "Its revocation ends every passport that it issued or renewed, and needs `force`."),
     HELD(409, "The lock is held", "Other sessions held all its permits until `wait` elapsed."),
     IN_USE(409, "The ledger is in use", "A restore without `replace` requires a ledger without keys or sessions."),
     COMPACTED(

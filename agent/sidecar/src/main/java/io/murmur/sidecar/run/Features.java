@@ -13,6 +13,7 @@ import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.admission.RevocationEntries;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.enrol.Enrolment;
+import io.murmur.sidecar.enrol.IssuerDirectory;
 import io.murmur.sidecar.event.EventRoutes;
 import io.murmur.sidecar.event.Handlers;
 import io.murmur.sidecar.feature.Feature;
@@ -136,7 +137,7 @@ final class Features {
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));
-        add(new AdmissionRoutes(node, entries, admission));
+        add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
         add(new Enforcement(node, admission));
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));

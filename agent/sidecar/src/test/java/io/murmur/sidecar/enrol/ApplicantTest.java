@@ -165,6 +165,16 @@ class ApplicantTest {
     }
 
     @Test
+    void anAgentWithTheWrongAuthorityKeyTakesNoUseOfTheToken() {
+        Applicant mistaken = new Applicant(key, "ada", file, new TestIssuer.World().trust, troubles, new Network());
+        mistaken.tick();
+        mistaken.receive(inFlight.remove());
+
+        assertTrouble("refused: the agent and the issuer have different keys in security.authority");
+        assertEquals(0, issuers.getFirst().tokens.list().getFirst().used());
+    }
+
+    @Test
     void anAgentWhoseIssuerIsRevokedEnrolsAgainWithANewToken() throws IOException {
         run(1);
         world.revoked.add(issuers.getFirst().key.publicKey());

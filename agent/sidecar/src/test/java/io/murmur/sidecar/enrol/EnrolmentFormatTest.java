@@ -81,11 +81,11 @@ class EnrolmentFormatTest {
         assertNotNull(parsed);
         assertEquals(token.issuer(), parsed.issuer());
         Bytes unpadded = bytes("""
-            AQAAAAAAAAAH7UkoxijRwsbq6QM4kFmVYSlZJzpcY/k2NsFGFKyHN9EAA2FkYQAAtEN5H+KbhBIAQFJOMVDnfrRW3Lcc3k29e/yX
-            NJ4xmvy4pjK4+g1cw40AwsNoHhvDkWKUBgI2o+alsf9jCRwupMvlgwSEm7wzoAmXkq2iY26tZ1y4tfEwZaFxcpBupKToNJp7TCa8
-            b4iLGnYh4vEgacaKEgQ0IWBVZk748ON5+CHnedIbwUwLdzcB""");
+            AQAAAAAAAAAHQXhm5oFsCuztSSjGKNHCxurpAziQWZVhKVknOlxj+TY2wUYUrIc30QADYWRhAAC0Q3kf4puEEgBADdsNAgwskB5y
+            RHF1uNMVvUBczG6uUtnThS1voxGzwiiVIImFZwR4ihdgxnlYHBOlqitako8aQjuePAcY+g+8BndwaReR/A12mVmTZN4IkVvQkf70
+            StziPaLDTcAQIyMnDrLWSAl8MgoPd5T4BkYdNDK96eAkaTtQPJzQa85j2wQ=""");
         Bytes written = Bytes.of(Arrays.copyOf(unpadded.toArray(), 610));
-        assertEquals(EnrolmentRequest.of(7, key(3), "ada", parsed), EnrolmentRequest.read(written));
+        assertEquals(EnrolmentRequest.of(7, trust.authority(), key(3), "ada", parsed), EnrolmentRequest.read(written));
     }
 
     @Test
@@ -107,7 +107,7 @@ class EnrolmentFormatTest {
                 .toList();
         Credential full = Credential.issue(key(2), longest, key(3).publicKey(), name, issuers, NOW);
         assertTrue(full.encode().length() <= Credential.BYTES_MAX);
-        EnrolmentRequest renewal = EnrolmentRequest.of(7, key(3), name, full);
+        EnrolmentRequest renewal = EnrolmentRequest.of(7, trust.authority(), key(3), name, full);
         assertTrue(renewal.encode().length() <= HostChannel.BODY_BYTES_MAX);
         assertEquals(renewal, EnrolmentRequest.read(renewal.encode()));
     }

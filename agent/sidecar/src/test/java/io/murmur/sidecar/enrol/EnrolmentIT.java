@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.Authority;
 import io.murmur.sidecar.authority.Credential;
 import io.murmur.sidecar.authority.Delegation;
@@ -12,11 +13,13 @@ import io.murmur.sidecar.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EnrolmentIT {
     private final TestSwarm swarm = new TestSwarm();
     private final Path folder;
+    private String topology = "{}";
 
     EnrolmentIT(@TempDir Path folder) {
         this.folder = folder;
@@ -50,10 +55,10 @@ class EnrolmentIT {
     }
 
     private Sidecar start(String name, String setting, Object value) {
-        return swarm.start("""
+        return swarm.start(swarm.config(topology, """
                 {agent: {name: %s}, store: {dataDir: '%s'},
                  security: {authority: '%s', envelopeMin: 3, admission: passport, passport: '%s', %s: '%s'}}""".formatted(
-                name, folder.resolve(name), folder.resolve("authority.pub"), file(name, "passport"), setting, value));
+                name, folder.resolve(name), folder.resolve("authority.pub"), file(name, "passport"), setting, value)));
     }
 
     private void ca(String command, Path file) {
@@ -99,27 +104,72 @@ class EnrolmentIT {
         assertNull(issuer.node().view().roster().find(late.node().self().id()));
 
         ca("revoke", file("issuer", "passport"));
-        at(bob, "revoke", file("issuer", "revocation").toString()).assertSuccess();
+        String revocation = file("issuer", "revocation").toString();
+        Eventually.until(() ->
+                IssuerDirectory.delegationOf(bob.node(), issuer.node().self().id()) != null);
+        assertTrue(at(bob, "revoke", revocation).err().contains("repeat with --force"));
+        at(bob, "revoke", revocation, "--force").assertSuccess();
+        Eventually.until(() -> bob.node()
+                .troubles()
+                .reason(Trouble.ADMISSION)
+                .endsWith("the issuer of its passport is revoked. Give it a join token from another issuer"));
         awaitTrouble(bob, "cannot enrol");
         Eventually.until(() -> bob.node().view().roster().live() == 1);
+    }
+
+    @Tag("campaign")
+    @Test
+    void agentsEnrolIntoATreeAndRenewAtAnIssuerInAnotherGroup() throws IOException {
+        topology = TestSwarm.TREE;
+        Sidecar issuer = startIssuer("issuer");
+        String token = at(issuer, "invite", "--uses=5").assertSuccess().strip();
+        for (int agent = 0; agent < 5; agent++) {
+            start("agent-" + agent, "joinToken", token);
+        }
+        swarm.awaitTree();
+
+        Node remote = swarm.groups().stream()
+                .filter(group -> !group.contains(issuer))
+                .findAny()
+                .orElseThrow()
+                .getFirst()
+                .node();
+        Path passport = file(remote.self().name(), "passport");
+        OwnerKey gone = installOldPassport(remote);
+        List<Bytes> expected = List.of(issuer.node().publicKey(), gone.publicKey());
+        Eventually.until(() -> issuers(passport).equals(expected));
+    }
+
+    /** Gives an agent a passport that is due for renewal. Returns the key of its issuer, which does not run. */
+    private OwnerKey installOldPassport(Node agent) throws IOException {
+        OwnerKey authority = SwarmFile.AUTHORITY_KEY.read(folder.resolve("authority.key"));
+        OwnerKey gone = TestIssuer.newKey();
+        Delegation delegation = new Authority(authority, InstantSource.system(), new SecureRandom())
+                .delegate(gone.publicKey(), "fleet", Duration.ofDays(100), Duration.ofDays(30));
+        long longAgo = Instant.now().minus(Duration.ofDays(20)).toEpochMilli();
+        String name = agent.self().name();
+        SwarmFile.CREDENTIAL.replace(
+                file(name, "passport"),
+                Credential.issue(gone, delegation, agent.publicKey(), name, List.of(), longAgo));
+        return gone;
+    }
+
+    private static List<Bytes> issuers(Path passport) {
+        try {
+            return SwarmFile.CREDENTIAL.read(passport).issuers();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
     void anAgentRenewsAtAnIssuerThatItFindsInTheSwarm() throws IOException {
         Sidecar issuer = startIssuer("issuer");
-        OwnerKey authority = SwarmFile.AUTHORITY_KEY.read(folder.resolve("authority.key"));
-        OwnerKey gone = TestIssuer.newKey();
-        Delegation delegation = new Authority(authority, InstantSource.system(), new SecureRandom())
-                .delegate(gone.publicKey(), "fleet", Duration.ofDays(100), Duration.ofDays(30));
         Sidecar ada = start("ada", "joinTokenFile", folder.resolve("deleted.token"));
         awaitTrouble(ada, "there is no such file");
 
-        long longAgo = Instant.now().minus(Duration.ofDays(20)).toEpochMilli();
-        Credential old = Credential.issue(gone, delegation, ada.node().publicKey(), "ada", List.of(), longAgo);
-        SwarmFile.CREDENTIAL.replace(file("ada", "passport"), old);
+        OwnerKey gone = installOldPassport(ada.node());
         Eventually.until(() -> ada.node().troubles().reason(Trouble.ENROLMENT).isEmpty());
-        assertEquals(
-                List.of(issuer.node().publicKey(), gone.publicKey()),
-                SwarmFile.CREDENTIAL.read(file("ada", "passport")).issuers());
+        assertEquals(List.of(issuer.node().publicKey(), gone.publicKey()), issuers(file("ada", "passport")));
     }
 }

@@ -109,18 +109,26 @@ class IssuerTest {
 
     @Test
     void anObservedRequestEnrolsNoOtherKey() throws IOException {
-        EnrolmentRequest seen = EnrolmentRequest.of(7, agent, "ada", issuer.invite(2));
+        EnrolmentRequest seen = EnrolmentRequest.of(7, world.trust.authority(), agent, "ada", issuer.invite(2));
         OwnerKey other = newKey();
         EnrolmentRequest copy = new EnrolmentRequest(
-                7, other.publicKey(), "ada", null, seen.token(), seen.tokenSignature(), Bytes.NONE);
+                7, seen.authority(), other.publicKey(), "ada", null, seen.token(), seen.tokenSignature(), Bytes.NONE);
         EnrolmentRequest signed = new EnrolmentRequest(
-                7, other.publicKey(), "ada", null, seen.token(), seen.tokenSignature(), other.sign(copy.subject()));
+                7,
+                seen.authority(),
+                other.publicKey(),
+                "ada",
+                null,
+                seen.token(),
+                seen.tokenSignature(),
+                other.sign(copy.subject()));
         assertEquals(Denial.UNKNOWN_TOKEN, denied(issuer.respond(signed)));
     }
 
     @Test
     void everyChangedOrTruncatedRequestIsRefusedWithAReason() throws IOException {
-        Bytes request = EnrolmentRequest.of(7, agent, "ada", issuer.invite(1)).encode();
+        Bytes request = EnrolmentRequest.of(7, world.trust.authority(), agent, "ada", issuer.invite(1))
+                .encode();
         for (int at = 0; at < request.length(); at++) {
             byte[] changed = request.toArray();
             changed[at] ^= (byte) (1 << (at % 8));

@@ -105,11 +105,11 @@ final class TestIssuer {
     }
 
     EnrolmentResponse enrol(OwnerKey agent, JoinToken token) {
-        return respond(EnrolmentRequest.of(7, agent, "ada", token));
+        return respond(EnrolmentRequest.of(7, world.trust.authority(), agent, "ada", token));
     }
 
     EnrolmentResponse renew(OwnerKey agent, Credential credential) {
-        return respond(EnrolmentRequest.of(7, agent, "ada", credential));
+        return respond(EnrolmentRequest.of(7, world.trust.authority(), agent, "ada", credential));
     }
 
     static Credential granted(EnrolmentResponse response) {

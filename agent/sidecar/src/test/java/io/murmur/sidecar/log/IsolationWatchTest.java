@@ -41,6 +41,19 @@ class IsolationWatchTest {
     }
 
     @Test
+    void anAgentThatIsNotAdmittedDoesNotBlameItsSeeds() {
+        watch.event(new Event.LifecycleChanged(Lifecycle.JOINING));
+        now += IsolationWatch.SEED_TIMEOUT_NANOS;
+        assertEquals(List.of(Trouble.SEEDS), kinds());
+
+        troubles.raise(Trouble.ADMISSION, "it has no passport");
+        assertEquals(List.of(Trouble.ADMISSION), kinds());
+
+        troubles.clear(Trouble.ADMISSION, "it has one");
+        assertEquals(List.of(Trouble.SEEDS), kinds());
+    }
+
+    @Test
     void agentsWithAnotherKeyAreATroubleUntilTheyAreSilent() {
         for (int i = 0; i < IsolationWatch.REJECTIONS_MIN; i++) {
             assertEquals(List.of(), kinds(), "a single datagram may be stray traffic");

@@ -72,7 +72,8 @@ public final class CaCommand implements Runnable {
             out.println(secret
                     + "  secret: it controls who belongs to the swarm. Keep it offline, with a backup elsewhere.");
             out.println(publicKey + "  for every agent (security.authority), and for anyone who verifies decisions.");
-            out.println("next: murmur ca issue *.request --voter");
+            out.println("next: murmur ca issue *.request");
+            out.println("Add --voter only for agents that vote in decisions.");
             return 0;
         }
     }

@@ -205,6 +205,7 @@ final class PassportCommands {
             Authority authority = authority();
             // Read all files first, so that a bad one leaves nothing half done.
             Map<Path, Passport> passports = new LinkedHashMap<>();
+            List<String> issuers = new ArrayList<>();
             for (Path file : files) {
                 Credential credential = SwarmFile.CREDENTIAL.read(file);
                 // An expired passport can be revoked too, because a voter keeps its vote after expiry.
@@ -212,6 +213,9 @@ final class PassportCommands {
                     throw new Failure(Failure.NEGATIVE, file + " is not signed by this authority");
                 }
                 passports.put(revocationFile(file), credential.passport());
+                if (isIssuer(file, credential)) {
+                    issuers.add(Display.line(credential.passport().name()));
+                }
             }
             Table table = new Table("AGENT", "ID", "PRINCIPAL", "REVOCATION");
             for (Map.Entry<Path, Passport> each : passports.entrySet()) {
@@ -233,6 +237,10 @@ final class PassportCommands {
                 written.add(file.toString());
             }
             table.print(out());
+            issuers.forEach(
+                    name -> out().println(
+                                    "warning: " + name
+                                            + " is an issuer. Publishing its revocation cuts off every agent whose passport it issued or renewed"));
             out().println("next, at any one agent: murmur revoke " + String.join(" ", written));
             return 0;
         }
@@ -249,10 +257,20 @@ final class PassportCommands {
             }
         }
 
+        /** An issuer has issued its own passport, or `murmur ca delegate` has left its delegation next to it. */
+        private static boolean isIssuer(Path file, Credential credential) {
+            return credential.issuers().contains(credential.passport().key())
+                    || Files.exists(sibling(file, ".delegation"));
+        }
+
         /** Returns the path of a passport's revocation. */
         static Path revocationFile(Path passport) {
+            return sibling(passport, ".revocation");
+        }
+
+        private static Path sibling(Path passport, String suffix) {
             return passport.resolveSibling(
-                    passport.getFileName().toString().replaceFirst("\\.passport(\\.txt)?$", "") + ".revocation");
+                    passport.getFileName().toString().replaceFirst("\\.passport(\\.txt)?$", "") + suffix);
         }
     }
 }

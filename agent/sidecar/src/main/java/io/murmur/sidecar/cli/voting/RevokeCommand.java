@@ -47,6 +47,11 @@ public final class RevokeCommand extends ApiCommand {
                     + SigningCommand.KEY_FILE + ").")
     private Path key = Path.of(SigningCommand.KEY_FILE);
 
+    @Option(
+            names = "--force",
+            description = "Revoke an issuer too, which ends every passport that it issued or renewed.")
+    private boolean force;
+
     @Override
     public Integer call() throws IOException {
         if (files.isEmpty() && members.isEmpty()) {
@@ -62,7 +67,7 @@ public final class RevokeCommand extends ApiCommand {
         }
         for (byte[] revocation : all) {
             show(
-                    client().post("/v1/revocations", revocation),
+                    client().post("/v1/revocations" + (force ? "?force=true" : ""), revocation),
                     RevocationDocument.class,
                     (revoked, out) -> out.println("the passport of agent " + revoked.agent() + " is revoked"
                             + (revoked.renewed()

@@ -98,6 +98,24 @@ class AuthorityCommandsTest {
         }
     }
 
+    @Test
+    void initSuggestsPassportsWithoutAVote() {
+        assertEquals(0, run("ca", "init", "--out", file("second")), output);
+        assertTrue(output.lines().anyMatch("next: murmur ca issue *.request"::equals), output);
+    }
+
+    @Test
+    void revokingThePassportOfAnIssuerWarnsOfTheAgentsThatItEnrolled() throws IOException {
+        assertEquals(0, ca("issue", files(".request")), output);
+        assertEquals(0, ca("delegate", List.of(file("agent-1.request"))), output);
+
+        assertEquals(0, ca("revoke", files(".passport")), output);
+        List<String> warnings =
+                output.lines().filter(line -> line.startsWith("warning")).toList();
+        assertEquals(1, warnings.size(), output);
+        assertTrue(warnings.getFirst().contains("agent-1 is an issuer"), output);
+    }
+
     private void found() throws IOException {
         assertEquals(0, ca("issue", files(".request"), "--voter"), output);
         assertEquals(0, ca("found", files(".passport"), "--out", file("founding.epoch")), output);
