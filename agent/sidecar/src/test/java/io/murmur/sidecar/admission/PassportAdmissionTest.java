@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -156,6 +157,18 @@ class PassportAdmissionTest {
         SwarmFile.PASSPORT.replace(file(), issue(store.owner()));
         assertNotNull(admission.reload());
         assertTrue(admission.sends());
+    }
+
+    @Test
+    void anAgentWhoseIssuerIsRevokedIsAdvisedToEnrolAgainUnlessItIsRevokedToo() throws IOException {
+        SwarmFile.CREDENTIAL.replace(file(), Objects.requireNonNull(Credential.read(enrol(ada, store.owner()))));
+        PassportAdmission admission = start("passport");
+
+        admission.revocations().add(authority.revoke(ada.id(), MONTH));
+        assertTrue(trouble(admission, false).endsWith("Give it a join token from another issuer"));
+
+        admission.revocations().add(authority.revoke(store.owner().id(), MONTH));
+        assertTrue(trouble(admission, false).contains("empty its data directory"));
     }
 
     @Test
