@@ -31,6 +31,10 @@ public final class ShardGroup {
         this.division = division;
     }
 
+    RaftServer.Division division() {
+        return division;
+    }
+
     public boolean isLeader() {
         return division.getInfo().isAlive() && division.getInfo().isLeaderReady();
     }

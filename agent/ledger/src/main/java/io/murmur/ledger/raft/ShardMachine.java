@@ -1,5 +1,7 @@
 package io.murmur.ledger.raft;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.LogBatch;
@@ -20,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
@@ -53,7 +54,7 @@ final class ShardMachine extends BaseStateMachine {
     private volatile @Nullable RaftStorage storage;
     private volatile boolean loading;
     private volatile long replayIndex = Long.MAX_VALUE;
-    private volatile LongSupplier term = () -> 0;
+    private volatile RaftServer.@Nullable Division division;
     private ShardState state;
     private long logBytes;
 
@@ -86,8 +87,9 @@ final class ShardMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
         this.storage = storage;
-        term = server.getDivision(group).getInfo()::getCurrentTerm;
-        guard.attach(server.getDivision(group));
+        RaftServer.Division opened = server.getDivision(group);
+        division = opened;
+        guard.attach(opened);
         load();
     }
 
@@ -251,7 +253,7 @@ final class ShardMachine extends BaseStateMachine {
             guard.survey().finish();
         }
         // Ratis reports the same leader again after each failed pre-vote.
-        long now = term.getAsLong();
+        long now = requireNonNull(division).getInfo().getCurrentTerm();
         if (leader != null && reportedTerm.getAndSet(now) != now) {
             events.accept(new LedgerEvent.LeaderChanged(assignment.shard(), now, LedgerPeer.nameOf(leader.toString())));
         }
@@ -260,6 +262,12 @@ final class ShardMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
         guard.recordMembers(index);
+    }
+
+    /** Ratis calls this just before it closes the log, also when it closes a replica by itself. */
+    @Override
+    public void close() {
+        CacheEviction.stop(requireNonNull(division).getRaftLog());
     }
 
     /** Unlocks the directory, which Ratis leaves locked after a failed start. */

@@ -14,9 +14,20 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RaftHostIT {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final LedgerSettings.Pacing WITHOUT_ELECTIONS =
+            new LedgerSettings.Pacing(Duration.ofMinutes(10), Duration.ofSeconds(5), Duration.ofHours(1), 50);
 
     @Test
     void aProbeDistinguishesAWorkingConnectionFromABrokenOne(@TempDir Path folder) throws IOException {
@@ -37,6 +50,59 @@ class RaftHostIT {
                 host.reconnect(peer(second));
                 assertTrue(IntStream.range(0, 5).anyMatch(_ -> host.probe(peer(second))));
             }
+        }
+    }
+
+    @Test
+    void aReplicaStopsWhileANewTermTriggersAnEvictionFromItsCache(@TempDir Path folder) throws Exception {
+        int port = LedgerCluster.freePort();
+        Charter charter = new Charter("01", 1, 2, List.of(List.of(peer(port), peer(LedgerCluster.freePort()))));
+        try (RaftHost host = listen(folder, port)) {
+            RaftServer.Division replica = host.open(charter, new ReplicaAssignment(0, 0, 0), List.of(), _ -> {})
+                    .group()
+                    .division();
+            RaftLogBase log = (RaftLogBase) replica.getRaftLog();
+            Thread evictor = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().matches(peer(port).id() + "@.*-cacheEviction.*"))
+                    .findAny()
+                    .orElseThrow();
+            var stop = new FutureTask<>(() -> {
+                replica.close();
+                return log.isOpened();
+            });
+
+            // The lock is fair, so the stop acquires it before the eviction.
+            try (AutoCloseableLock _ = log.writeLock()) {
+                Thread stopper = Thread.ofPlatform().daemon().start(stop);
+                await(() -> awaitsLock(stopper));
+                await(() -> {
+                    startTerm(log);
+                    return awaitsLock(evictor) || !evictor.isAlive();
+                });
+            }
+
+            assertFalse(stop.get());
+        }
+    }
+
+    private static void startTerm(RaftLog log) {
+        var _ = log.appendEntry(LogEntryProto.newBuilder()
+                .setTerm(log.getNextIndex() + 1)
+                .setIndex(log.getNextIndex())
+                .setMetadataEntry(MetadataProto.getDefaultInstance())
+                .build());
+    }
+
+    private static boolean awaitsLock(Thread thread) {
+        return thread.getState() == Thread.State.WAITING
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("writeLock"));
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertFalse(Thread.interrupted(), "timed out");
+            LockSupport.parkNanos(5_000_000);
         }
     }
 
@@ -54,7 +120,7 @@ class RaftHostIT {
                 folder,
                 true,
                 new LedgerSettings.Layout(List.of(), 1, 2, 1),
-                LedgerSettings.Pacing.DEFAULT);
+                WITHOUT_ELECTIONS);
         RaftHost host = new RaftHost(
                 settings,
                 peer(port),
