@@ -64,7 +64,7 @@ class KeyPermitIT {
     }
 
     @Test
-    void theOthersFollowOnlyTheAgentThatThePermitNames() throws Exception {
+    void theOthersFollowOnlyTheAgentThatThePermitNamesUntilItIsRevoked() throws Exception {
         CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
         String settings = "security: {envelopeMin: 3, authority: '%s'}".formatted(folder.resolve("authority.pub"));
         try (RotatingSwarm swarm = new RotatingSwarm(folder, settings)) {
@@ -84,6 +84,16 @@ class KeyPermitIT {
             trusted.operations().keys().add();
             Eventually.until(() -> keys(liar).size() == 2);
             assertEquals(keys(trusted), keys(liar));
+
+            List<Integer> second = keys(trusted);
+            KeyPermit stolen = SwarmFile.KEY_PERMIT.read(Path.of(permit(liar)));
+            String id = Encodings.hex(liar.node().self().id());
+            at(trusted, "revoke", "--member=" + id, "--key=" + folder.resolve("authority.key"))
+                    .assertSuccess();
+            Eventually.until(
+                    () -> Requests.to(trusted).get("/v1/revocations").body().contains(id));
+            forge(liar, stolen, trusted);
+            assertEquals(second, keys(trusted));
         }
     }
 }
