@@ -12,8 +12,18 @@ public interface LedgerIdentity {
         }
 
         @Override
-        public boolean admits(Bytes tlsKey, Bytes proof) {
+        public String refusal(Bytes tlsKey, Bytes proof) {
+            return "";
+        }
+
+        @Override
+        public boolean stillAdmits(Bytes proof) {
             return true;
+        }
+
+        @Override
+        public String exclusion() {
+            return "";
         }
     };
 
@@ -26,9 +36,15 @@ public interface LedgerIdentity {
     Bytes prove(Bytes tlsKey);
 
     /**
-     * Returns whether a peer that knows a swarm secret may connect, or stay connected.
+     * Returns why a peer that knows a swarm secret may not connect or stay connected, or the empty string if it may.
      *
      * @param proof the result of {@link #prove} at that peer
      */
-    boolean admits(Bytes tlsKey, Bytes proof);
+    String refusal(Bytes tlsKey, Bytes proof);
+
+    /** Rechecks a proof that {@link #refusal} has accepted, without verifying signatures. May be false in doubt. */
+    boolean stillAdmits(Bytes proof);
+
+    /** Returns why the swarm does not admit this agent, or the empty string. */
+    String exclusion();
 }

@@ -4,20 +4,27 @@ import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.protocol.wire.Bytes;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The certificate that this agent presents, and those of its peers that it accepts. Thread-safe. */
 final class Certificates {
     /** Far more than a ledger has agents. Beyond it, all connections are reopened and revalidated. */
     private static final int ACCEPTED_MAX = 4_096;
 
+    /** A certificate that an outgoing connection has accepted. */
+    private record Server(String address, X509Certificate certificate) {}
+
     private final Supplier<List<Bytes>> secrets;
     private final LedgerIdentity identity;
     private final DerivedCertificate own = DerivedCertificate.of(randomSecret());
     private final Set<X509Certificate> accepted = ConcurrentHashMap.newKeySet();
+    private final Set<Server> servers = new HashSet<>();
     private List<Bytes> knownSecrets = List.of();
     private Bytes knownProof = Bytes.NONE;
     private List<DerivedCertificate> derived = List.of();
@@ -56,21 +63,33 @@ final class Certificates {
         return presented;
     }
 
-    /** Returns whether a peer may connect, or was allowed to stay at the last {@link #refresh}. */
-    boolean accepts(X509Certificate peer) {
-        if (accepted.contains(peer)) {
-            return true;
-        }
-        boolean valid = isValid(peer);
-        if (valid) {
-            accepted.add(peer);
-        }
-        return valid;
+    /** Returns why a peer is refused. Empty if it may connect, or was allowed to stay at the last {@link #refresh}. */
+    String refusal(X509Certificate peer) {
+        return accepted.contains(peer) ? "" : admit(peer);
     }
 
-    private boolean isValid(X509Certificate peer) {
+    /** Synchronized, so that no {@link #refresh} falls between the validation and its record. */
+    private synchronized String admit(X509Certificate peer) {
+        String refusal = validate(peer);
+        if (refusal.isEmpty()) {
+            accepted.add(peer);
+        }
+        return refusal;
+    }
+
+    /** Like {@link #refusal(X509Certificate)}, for the peer of an outgoing connection. */
+    synchronized String refusal(X509Certificate peer, String address) {
+        String refusal = refusal(peer);
+        if (refusal.isEmpty()) {
+            servers.add(new Server(address, peer));
+        }
+        return refusal;
+    }
+
+    private String validate(X509Certificate peer) {
         return issuers().stream().anyMatch(issuer -> issuer.vouchesFor(peer))
-                && identity.admits(DerivedCertificate.publicKeyOf(peer), DerivedCertificate.proofOf(peer));
+                ? identity.refusal(DerivedCertificate.publicKeyOf(peer), DerivedCertificate.proofOf(peer))
+                : "it has no key of this swarm";
     }
 
     private synchronized List<DerivedCertificate> issuers() {
@@ -78,12 +97,26 @@ final class Certificates {
         return derived;
     }
 
-    /** Checks all peers again. Returns whether an open connection may depend on a certificate that is out of date. */
-    synchronized boolean refresh() {
+    /** Checks all peers again. If a certificate is out of date, returns the addresses whose connections may stay open. */
+    synchronized Optional<Set<String>> refresh() {
         var _ = presented();
-        boolean full = accepted.size() > ACCEPTED_MAX;
-        boolean reopen = accepted.removeIf(peer -> full || !isValid(peer)) || outdated;
+        boolean full = accepted.size() + servers.size() > ACCEPTED_MAX;
+        boolean all = full || outdated;
         outdated = false;
-        return reopen;
+        // Signatures are verified again only after a change, because each peer has three.
+        boolean refused = accepted.removeIf(peer -> full
+                || ((all || !identity.stillAdmits(DerivedCertificate.proofOf(peer)))
+                        && !validate(peer).isEmpty()));
+        if (!all && !refused) {
+            return Optional.empty();
+        }
+        Set<String> unaffected = servers.stream().map(Server::address).collect(Collectors.toCollection(HashSet::new));
+        for (Server server : List.copyOf(servers)) {
+            if (all || !accepted.contains(server.certificate())) {
+                servers.remove(server);
+                unaffected.remove(server.address());
+            }
+        }
+        return Optional.of(unaffected);
     }
 }

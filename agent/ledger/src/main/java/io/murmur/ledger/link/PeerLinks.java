@@ -7,17 +7,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.Context;
@@ -120,6 +122,11 @@ public final class PeerLinks implements AutoCloseable {
             return new PeerReply.Rejected(
                     LedgerException.Reason.INVALID, address + " does not know this request; its release may be older");
         }
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException) {
+                return new PeerReply.Declined(address + " is refused: " + cause.getMessage());
+            }
+        }
         String why;
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
             why = "timeout";
@@ -186,12 +193,12 @@ public final class PeerLinks implements AutoCloseable {
 
     /** Closes the connections that were not used since the last sweep. */
     public void sweep() {
-        remove(connection -> !connection.used.getAndSet(false)).forEach(ManagedChannel::shutdown);
+        remove((_, connection) -> !connection.used.getAndSet(false)).forEach(ManagedChannel::shutdown);
     }
 
-    /** Closes all connections once their pending requests complete. Later requests open new ones. */
-    public void renew() {
-        remove(_ -> true).forEach(ManagedChannel::shutdown);
+    /** Closes the connections to all other addresses once their requests complete. Later requests open new ones. */
+    public void renewExcept(Set<String> addresses) {
+        remove((address, _) -> !addresses.contains(address)).forEach(ManagedChannel::shutdown);
     }
 
     @Override
@@ -199,11 +206,14 @@ public final class PeerLinks implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        remove(_ -> true).forEach(ManagedChannel::shutdownNow);
+        remove((_, _) -> true).forEach(ManagedChannel::shutdownNow);
     }
 
-    private synchronized List<ManagedChannel> remove(Predicate<Connection> which) {
-        List<Connection> removed = connections.values().stream().filter(which).toList();
+    private synchronized List<ManagedChannel> remove(BiPredicate<String, Connection> which) {
+        List<Connection> removed = connections.entrySet().stream()
+                .filter(each -> which.test(each.getKey(), each.getValue()))
+                .map(Map.Entry::getValue)
+                .toList();
         connections.values().removeAll(removed);
         return removed.stream().map(Connection::channel).toList();
     }

@@ -10,6 +10,8 @@ import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -70,13 +72,15 @@ public final class SwarmTls {
                 .build();
     }
 
-    /** Checks the secrets and all peers again. Returns whether connections must be reopened. */
-    public boolean refresh() {
+    /**
+     * Checks the secrets and all peers again. If connections must be reopened, returns the addresses that are exempt.
+     */
+    public Optional<Set<String>> refresh() {
         return certificates.refresh();
     }
 
     boolean accepts(X509Certificate peer) {
-        return certificates.accepts(peer);
+        return certificates.refusal(peer).isEmpty();
     }
 
     private List<DerivedCertificate> current() {
@@ -132,8 +136,14 @@ public final class SwarmTls {
     private final class CertificateVerifier extends X509ExtendedTrustManager {
         private void check(X509Certificate[] chain) throws CertificateException {
 
-            if (chain.length == 0 || !accepts(chain[0])) {
-                throw new CertificateException("the other side has no key of this swarm, or is not admitted");
+            check(chain, certificates::refusal);
+        }
+
+        private void check(X509Certificate[] chain, Function<X509Certificate, String> refusals)
+                throws CertificateException {
+            String refusal = chain.length == 0 ? "it has no certificate" : refusals.apply(chain[0]);
+            if (!refusal.isEmpty()) {
+                throw new CertificateException(refusal);
             }
         }
 
@@ -168,7 +178,7 @@ public final class SwarmTls {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
                 throws CertificateException {
-            check(chain);
+            check(chain, peer -> certificates.refusal(peer, engine.getPeerHost() + ":" + engine.getPeerPort()));
         }
 
         @Override

@@ -1,27 +1,25 @@
 package io.murmur.ledger.node;
 
 import io.murmur.ledger.link.SwarmTls;
-import io.murmur.ledger.raft.RaftHost;
-import java.io.IOException;
+import io.murmur.ledger.raft.RaftConnections;
 
 /** Reopens this agent's connections when certificates change, so that none depends on a removed or revoked key. */
 final class KeyRotationWatcher {
     private final NodeContext node;
-    private final RaftHost host;
+    private final RaftConnections raft;
     private final SwarmTls tls;
 
-    KeyRotationWatcher(NodeContext node, RaftHost host, SwarmTls tls) {
+    KeyRotationWatcher(NodeContext node, RaftConnections raft, SwarmTls tls) {
         this.node = node;
-        this.host = host;
+        this.raft = raft;
         this.tls = tls;
     }
 
-    void poll() throws IOException {
-        if (tls.refresh()) {
+    void poll() {
+        tls.refresh().ifPresent(exempt -> {
             tls.forgetSessions();
-            node.links().renew();
-
-            host.reconnectAll();
-        }
+            node.links().renewExcept(exempt);
+            raft.closeExcept(exempt);
+        });
     }
 }

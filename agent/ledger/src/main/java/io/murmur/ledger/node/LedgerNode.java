@@ -3,6 +3,7 @@ package io.murmur.ledger.node;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
@@ -12,8 +13,8 @@ import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.raft.RaftConnections;
 import io.murmur.ledger.raft.RaftHost;
-import io.murmur.ledger.raft.RaftRedirects;
 import io.murmur.ledger.request.RoutedLedger;
 import io.murmur.ledger.request.ShardLanes;
 import java.io.IOException;
@@ -30,6 +31,8 @@ public final class LedgerNode implements AutoCloseable {
     private final LedgerFounding founding;
     private final PeerRequestHandler handler;
     private final RaftHost host;
+    private final RaftConnections connections;
+    private final LedgerIdentity identity;
     private final PeriodicTasks tasks;
     private final KeyRotationWatcher keys;
     private volatile @Nullable JoinedLedger joined;
@@ -38,7 +41,8 @@ public final class LedgerNode implements AutoCloseable {
 
     private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file)
             throws IOException {
-        SwarmTls tls = new SwarmTls(swarm::secrets, swarm.identity());
+        identity = swarm.identity();
+        SwarmTls tls = new SwarmTls(swarm::secrets, identity);
         AgentTable agents = new AgentTable(swarm, settings.pacing().replaceAfter());
         node = new NodeContext(
                 settings,
@@ -51,7 +55,8 @@ public final class LedgerNode implements AutoCloseable {
         founding = new LedgerFounding(node);
         handler = new PeerRequestHandler(node, founding);
         host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::handle));
-        keys = new KeyRotationWatcher(node, host, tls);
+        connections = host.redirect(agents::locate);
+        keys = new KeyRotationWatcher(node, connections, tls);
         tasks = new PeriodicTasks(node.troubles());
     }
 
@@ -88,8 +93,7 @@ public final class LedgerNode implements AutoCloseable {
     private void startTasks() throws IOException {
         host.listen();
         node.agents().refresh(node.ownRecord());
-        RaftRedirects redirects = host.redirect(node.agents()::locate);
-        tasks.repeat("following addresses", -1, LedgerTrouble.Cause.DEGRADED, 250, redirects::closeOutdated);
+        tasks.repeat("following addresses", -1, LedgerTrouble.Cause.DEGRADED, 250, connections::closeOutdated);
         node.file().charter().ifPresent(this::join);
         tasks.repeat(
                 "reading the swarm",
@@ -99,9 +103,22 @@ public final class LedgerNode implements AutoCloseable {
                 () -> node.agents().refresh(node.ownRecord()));
         tasks.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
         tasks.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::poll);
+        tasks.repeat("checking admission", -1, LedgerTrouble.Cause.DEGRADED, 250, this::reportExclusion);
         if (joined == null) {
             tasks.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::tryJoin);
         }
+    }
+
+    /** A refused agent sees only failed handshakes, and would report its peers as missing without this explanation. */
+    private void reportExclusion() {
+        String reason = identity.exclusion();
+        node.troubles()
+                .set(
+                        "ADMISSION",
+                        !reason.isEmpty(),
+                        -1,
+                        LedgerTrouble.Cause.DEGRADED,
+                        "the ledger requires admission, and " + reason);
     }
 
     private void tryJoin() throws IOException {
@@ -182,6 +199,7 @@ public final class LedgerNode implements AutoCloseable {
         tasks.stop();
         Optional.ofNullable(joined).ifPresent(JoinedLedger::close);
         node.links().close();
+        connections.closeExcept(Set.of());
         try (MemberFile _ = node.file()) {
             host.close();
             tasks.awaitTermination();

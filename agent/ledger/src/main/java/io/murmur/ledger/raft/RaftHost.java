@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -137,8 +135,8 @@ public final class RaftHost implements AutoCloseable {
     }
 
     /** Makes Raft connect to the address that a function returns for a member. Call it once, before a replica opens. */
-    public RaftRedirects redirect(UnaryOperator<LedgerPeer> locate) {
-        return new RaftRedirects(CandidateGate.unwrap(server.getServerRpc()).getProxies(), locate);
+    public RaftConnections redirect(UnaryOperator<LedgerPeer> locate) {
+        return new RaftConnections(CandidateGate.unwrap(server.getServerRpc()).getProxies(), locate);
     }
 
     /** Returns whether Raft's connection to a member works. Requests a vote in no group, which the gate rejects. */
@@ -160,15 +158,6 @@ public final class RaftHost implements AutoCloseable {
     /** Resets Raft's connection to a member. After a long partition, TCP and gRPC would wait minutes to retry. */
     public void reconnect(LedgerPeer peer) {
         server.getServerRpc().handleException(RaftPeerId.valueOf(peer.id()), new IOException("silent"), true);
-    }
-
-    /** Resets Raft's connections to all members. Each takes a few seconds to close. */
-    public void reconnectAll() throws IOException {
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (RaftGroup group : server.getGroups()) {
-                group.getPeers().forEach(peer -> executor.execute(() -> reconnect(ShardGroup.fromRatis(peer))));
-            }
-        }
     }
 
     @Override

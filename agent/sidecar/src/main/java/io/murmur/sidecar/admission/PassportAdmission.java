@@ -126,7 +126,7 @@ public final class PassportAdmission implements Admission {
     }
 
     /** Returns whether an agent has presented a passport to this one that is admissible now. */
-    boolean hasPassport(long id) {
+    public boolean hasPassport(long id) {
         if (id == OwnerKey.idOf(self)) {
             return checkSelf() == null;
         }

@@ -10,6 +10,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.admission.PassportAdmission;
+import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
@@ -58,24 +59,42 @@ final class LedgerAdmission implements LedgerIdentity {
     }
 
     @Override
-    public synchronized boolean admits(Bytes tlsKey, Bytes proof) {
+    public synchronized String refusal(Bytes tlsKey, Bytes proof) {
         if (!required) {
-            return true;
+            return "";
         }
         if (proof.length() < OwnerKey.SEAL_BYTES) {
-            return false; // an agent that has yet to learn of the requirement
+            return "it has no TLS key of its own"; // it may have yet to learn of the requirement
         }
         Bytes key = proof.part(0, OwnerKey.PUBLIC_BYTES);
         long id = OwnerKey.idOf(key);
         if (!OwnerKey.isSeal(subject(tlsKey), id, proof.part(0, OwnerKey.SEAL_BYTES), signatures)) {
             node.refuse(Refused.UNKNOWN, Refusal.IMPERSONATION);
-            return false;
+            return "its TLS key is not its own";
         }
         Refusal refusal = admission.check(key, proof.part(OwnerKey.SEAL_BYTES, proof.length() - OwnerKey.SEAL_BYTES));
-        if (refusal != null) {
-            node.refuse(id, refusal);
+        if (refusal == null) {
+            return "";
         }
-        return refusal == null;
+        node.refuse(id, refusal);
+        return switch (refusal) {
+            case NO_PASSPORT -> "it has no passport";
+            case EXPIRED_PASSPORT -> "its passport has expired";
+            case REVOKED -> "its passport is revoked";
+            default -> "its passport is invalid";
+        };
+    }
+
+    @Override
+    public boolean stillAdmits(Bytes proof) {
+        return !required
+                || !admission.isRequired()
+                || admission.hasPassport(OwnerKey.idOf(proof.part(0, OwnerKey.PUBLIC_BYTES)));
+    }
+
+    @Override
+    public String exclusion() {
+        return node.troubles().reason(Trouble.ADMISSION);
     }
 
     private static Hash subject(Bytes tlsKey) {

@@ -8,6 +8,7 @@ import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.node.LedgerNode;
@@ -142,6 +143,10 @@ public final class LedgerHost implements AutoCloseable {
 
     public LedgerRoots roots() {
         return roots;
+    }
+
+    LedgerSwarm swarm() {
+        return cards;
     }
 
     FeatureSignals lockSignals() {

@@ -12,16 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A running ledger switches to passports, and then shuts out a revoked agent. A campaign test because a ledger can
- * outlast its agent's stop timeout during the switch, and then keeps its directory locked in this JVM.
- */
-@Tag("campaign")
+/** A running ledger switches to passports, and then shuts out a revoked agent. */
 @Timeout(240)
 class LedgerAdmissionIT {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");
@@ -54,6 +49,13 @@ class LedgerAdmissionIT {
         Eventually.until(() -> ledger.at(agent, "ledger put last " + agent).code() == 0);
     }
 
+    private static void awaitStatus(LocalLedger ledger, String agent, String words) {
+        Eventually.until(() -> {
+            CommandResult status = ledger.at(agent, "ledger status");
+            return (status.out() + status.err()).contains(words);
+        });
+    }
+
     @Test
     void aRevokedAgentNeitherReadsNorFollowsTheLedger() throws Exception {
         CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
@@ -72,6 +74,15 @@ class LedgerAdmissionIT {
 
             sign("revoke", file("cleo", "passport"));
             ledger.at("ada", "revoke " + file("cleo", "revocation")).assertSuccess();
+            String refusal =
+                    "cleo is missing (127.0.0.1:" + ledger.port("cleo") + " is refused: its passport is revoked)";
+            awaitStatus(ledger, "ada", refusal);
+            awaitStatus(ledger, "ben", refusal);
+            awaitStatus(
+                    ledger,
+                    "cleo",
+                    "the ledger requires admission, and this agent is not admitted: its passport is revoked");
+
             Ledger revoked =
                     Objects.requireNonNull(ledger.agent("cleo").ledger()).ledger();
             Eventually.until(() -> revoked.status().shards().stream()

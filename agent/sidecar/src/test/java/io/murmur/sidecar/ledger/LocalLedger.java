@@ -22,8 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** In-process agents with a ledger of three shards. Every founder has a replica of every shard. */
+/** In-process agents with a ledger of three shards. Up to seven founders have a replica of every shard. */
 public final class LocalLedger implements AutoCloseable {
+    private static final int REPLICAS_MAX = 7;
+
     private final TestSwarm swarm;
     private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
     private final Path folder;
@@ -59,7 +61,7 @@ public final class LocalLedger implements AutoCloseable {
 
     /** Starts a founder. {@code settings} maps configuration keys to additional values. */
     public Sidecar start(String name, Map<String, String> settings) throws Exception {
-        int port = ports.get(names.indexOf(name));
+        int port = port(name);
         String yaml = """
                 agent: {name: %s, bind: "127.0.0.1:%s", join: [%s]}
                 api: {bind: "127.0.0.1:0"}
@@ -72,11 +74,16 @@ public final class LocalLedger implements AutoCloseable {
                         folder.resolve(name),
                         port,
                         names,
-                        names.size());
+                        Math.min(names.size(), REPLICAS_MAX));
         Map<String, String> variables = new HashMap<>();
         settings.forEach((key, value) -> variables.put(ConfigReader.variable(key), value));
         running.put(name, swarm.start(swarm.config(variables, yaml)));
         return agent(name);
+    }
+
+    /** Returns the port of an agent's ledger. */
+    int port(String name) {
+        return ports.get(names.indexOf(name));
     }
 
     public Sidecar agent(String name) {

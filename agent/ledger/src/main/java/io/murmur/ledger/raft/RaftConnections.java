@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -14,12 +18,12 @@ import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * Makes Raft connect to a member's current address instead of the one in its log.
+ * Raft's outgoing connections. Each goes to a member's current address instead of the one in its log.
  *
  * <p>The log cannot be corrected first: that needs a quorum, and a quorum needs the addresses. A wrong address is
  * harmless, because {@link RaftGate} rejects messages for another member.
  */
-public final class RaftRedirects {
+public final class RaftConnections {
     private final PeerProxyMap<?> proxies;
     private final UnaryOperator<LedgerPeer> locate;
 
@@ -28,7 +32,7 @@ public final class RaftRedirects {
 
     /** Ratis keeps the first address that it learns for an id, and has no hook. So its connection factory is wrapped. */
     @SuppressWarnings("unchecked") // the declared type of the field
-    RaftRedirects(PeerProxyMap<?> proxies, UnaryOperator<LedgerPeer> locate) {
+    RaftConnections(PeerProxyMap<?> proxies, UnaryOperator<LedgerPeer> locate) {
         this.proxies = proxies;
         this.locate = locate;
         try {
@@ -50,12 +54,28 @@ public final class RaftRedirects {
 
     /** Closes the connections to members that have moved. Ratis opens new ones on demand. */
     public void closeOutdated() {
-        connected.forEach((id, peer) -> {
-            if (!locate.apply(peer).address().equals(peer.address())) {
-                connected.remove(id);
-                // Closing waits for open calls, which may take seconds.
-                Thread.startVirtualThread(() -> proxies.resetProxy(RaftPeerId.valueOf(id)));
+        close(peer -> !locate.apply(peer).address().equals(peer.address()));
+    }
+
+    /** Closes the connections to all other addresses, including those of learners and former members. */
+    public void closeExcept(Set<String> addresses) {
+        close(peer -> !addresses.contains(peer.address()));
+    }
+
+    private void close(Predicate<LedgerPeer> which) {
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (LedgerPeer peer : List.copyOf(connected.values())) {
+                if (which.test(peer)) {
+                    connected.remove(peer.id());
+                    executor.execute(() -> abort(peer));
+                }
             }
-        });
+        }
+    }
+
+    /** Unless it is interrupted, Ratis waits three seconds for open calls, and a leader keeps sending entries. */
+    private void abort(LedgerPeer peer) {
+        Thread.currentThread().interrupt();
+        proxies.resetProxy(RaftPeerId.valueOf(peer.id()));
     }
 }
