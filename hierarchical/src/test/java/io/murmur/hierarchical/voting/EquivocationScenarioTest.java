@@ -119,6 +119,8 @@ class EquivocationScenarioTest {
         DecidingSwarm swarm = new DecidingSwarm(VOTERS, VOTERS, 5);
         Hash _ = equivocate(swarm);
         assertBarred(swarm);
+        assertTrue(
+                swarm.swarm().until(() -> !swarm.decisions(0).view().evidence().isEmpty(), 10 * Swarm.SECOND));
         DecisionView view = swarm.decisions(0).view();
         EpochTrail trail = Objects.requireNonNull(view.trail(1));
         assertEquals(1, trail.links().size());

@@ -5,6 +5,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,20 +16,32 @@ import org.jspecify.annotations.Nullable;
  * <p>The queue is usually empty, and then allocates nothing.
  */
 final class ClaimQueue {
+    /** A join in a burst is transmitted this many times less often than other claims. */
+    private static final int BURST_WEIGHT = 4;
+
+    /** The rounds that continue after a burst, so that roster comparisons find the joins that an agent missed. */
+    private static final int PULL_ROUNDS = 6;
+
     private final AgentContext local;
     private List<Claim> claims = List.of();
     private int cursor;
+    private int pullRounds;
     /** A roster known to contain the member of every queued claim, or null. */
     private @Nullable Roster checked;
 
     private static final class Claim {
         final Member member;
         final long source;
+
+        /** What each transmission adds to {@link #transmits}. */
+        final int weight;
+
         int transmits;
 
-        Claim(Member member, long source) {
+        Claim(Member member, long source, int weight) {
             this.member = member;
             this.source = source;
+            this.weight = weight;
         }
     }
 
@@ -37,11 +50,23 @@ final class ClaimQueue {
     }
 
     void add(Member member, long source) {
+        add(new Claim(member, source, 1));
+    }
+
+    /**
+     * Queues the claim of a new member. In a burst, pushing each claim to the last few agents costs more than letting
+     * them pull all that they missed at once.
+     */
+    void addJoin(Member member, long source) {
+        add(new Claim(member, source, claims.isEmpty() ? 1 : BURST_WEIGHT));
+    }
+
+    private void add(Claim added) {
         if (claims.isEmpty()) {
             claims = new ArrayList<>(2);
         }
-        claims.removeIf(claim -> claim.member.id() == member.id());
-        claims.add(new Claim(member, source));
+        claims.removeIf(claim -> claim.member.id() == added.member.id());
+        claims.add(added);
         checked = null;
     }
 
@@ -65,6 +90,11 @@ final class ClaimQueue {
         return claims.isEmpty();
     }
 
+    /** Returns whether rounds must continue at the fast pace. */
+    boolean isHot() {
+        return !claims.isEmpty() || pullRounds > 0;
+    }
+
     /** Returns whether any claim has not been sent yet. */
     boolean fresh() {
         for (int i = claims.size() - 1; i >= 0; i--) {
@@ -85,7 +115,7 @@ final class ClaimQueue {
             if (before <= reserved || !datagram.update(claim.member, claim.source)) {
                 return;
             }
-            claim.transmits++;
+            claim.transmits += claim.weight;
             cursor = (cursor + 1) % claims.size();
         }
     }
@@ -99,9 +129,16 @@ final class ClaimQueue {
         }
     }
 
-    /** Drops the claims that have been sent {@code transmitsMax} times. */
-    void drop(int transmitsMax) {
-        claims.removeIf(claim -> claim.transmits >= transmitsMax);
+    /** Ends a round, and drops the claims that have been sent {@code transmitsMax} times. */
+    void endRound(int transmitsMax) {
+        pullRounds = Math.max(0, pullRounds - 1);
+        for (Iterator<Claim> queued = claims.iterator(); queued.hasNext(); ) {
+            Claim claim = queued.next();
+            if (claim.transmits >= transmitsMax) {
+                queued.remove();
+                pullRounds = claim.weight == BURST_WEIGHT ? PULL_ROUNDS : pullRounds;
+            }
+        }
         if (claims.isEmpty()) {
             claims = List.of();
             checked = null;

@@ -236,7 +236,9 @@ public final class Membership implements Piggyback {
         local.applyClaim(member);
         local.observe(new Event.MemberChanged(member, before));
         long forwarded = DepartedMembers.source(member, replaced ? local.id() : source, local.nowMillis(), settings);
-        if (broadcast || replaced) {
+        if (broadcast && before == null && member.status() == Status.ALIVE) {
+            claims.addJoin(member, forwarded);
+        } else if (broadcast || replaced) {
             claims.add(member, forwarded);
         }
         if (verifier != null) {
@@ -415,15 +417,15 @@ public final class Membership implements Piggyback {
 
     @Override
     public boolean hot() {
-        return !claims.isEmpty();
+        return claims.isHot();
     }
 
     @Override
     public void onRoundSent() {
-        if (!claims.isEmpty()) {
+        if (claims.isHot()) {
             int live = local.roster().live();
             int decades = (int) Math.ceil(Math.log10(live + 1));
-            claims.drop(RETRANSMIT_MULTIPLIER * decades + (live <= SMALL_SWARM_MAX ? live : 0));
+            claims.endRound(RETRANSMIT_MULTIPLIER * decades + (live <= SMALL_SWARM_MAX ? live : 0));
         }
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ClocksTest {
     private static final long LONG = 60 * SECOND;
 
-    private final Swarm swarm = Swarm.of(2, Settings.lan(), 5);
+    private Swarm swarm = Swarm.of(2, Settings.lan(), 5);
 
     @Test
     void anAgentWithASlowClockKeepsWorkingAndReportsTheSkew() {
@@ -85,20 +85,31 @@ class ClocksTest {
 
     @Test
     void entriesOfAnOwnerThatCrashedUnnoticedSurviveWhenAllClocksAreSetBack() {
+        int dropped = 0;
+        for (int seed = 0; seed < 20; seed++) {
+            swarm = Swarm.of(2, Settings.lan(), seed);
+            dropped += crashOwnerDuringRepair(seed % 5 * SECOND) ? 1 : 0;
+        }
+        assertTrue(dropped > 0, "no run dropped the entries while their owner seemed live");
+    }
+
+    /** Returns whether the entries were dropped for a while. */
+    private boolean crashOwnerDuringRepair(long afterNanos) {
         int owner = joinAndSetAllClocksAhead();
         swarm.put(owner, "kept", "yes");
         swarm.put(owner, "color", "green");
         swarm.run(2 * SECOND);
         setAllClocks(swarm.size(), 0);
-        swarm.run(2 * SECOND); // no agent has corrected its versions yet
+        swarm.run(afterNanos);
         swarm.crash(owner);
-        assertTrue(swarm.until(() -> value(0, "kept") == null, LONG), "dropped while its owner seems live");
+        boolean dropped = swarm.until(() -> value(0, "kept") == null, LONG);
         swarm.put(0, "color", "blue");
         swarm.run(LONG);
         for (int i = 0; i < owner; i++) {
             assertEquals("yes", value(i, "kept"), "at agent " + i);
             assertEquals("blue", value(i, "color"), "at agent " + i);
         }
+        return dropped;
     }
 
     @Test

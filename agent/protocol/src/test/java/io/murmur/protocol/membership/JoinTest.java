@@ -15,6 +15,7 @@ import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,23 @@ class JoinTest {
             assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(size)), millisMax * MILLI), "seed " + seed);
             assertTrue(swarm.running().stream().allMatch(agent -> agent.lifecycle() == Lifecycle.READY));
         }
+    }
+
+    @Test
+    void aBurstOfJoinsIsKnownSoonWithFewTransmissions() {
+        int members = 100;
+        int joiners = 20;
+        Swarm swarm = joined(members, 45);
+        swarm.run(10 * SECOND);
+        swarm.history().clear();
+        IntStream.range(0, joiners).forEach(swarm::join);
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(members + joiners)), 400 * MILLI));
+        swarm.run(2 * SECOND);
+        long claims = swarm.history().sendings().stream()
+                .flatMap(sending -> sending.sent().messages().stream())
+                .filter(Message.Update.class::isInstance)
+                .count();
+        assertTrue(claims < 6L * members * joiners, claims + " claims");
     }
 
     @Test
