@@ -40,6 +40,9 @@ public final class LeaderDuties {
     /** Since when a merge has been postponed in the unit at each level, or 0. */
     private final long[] postponedNanos = new long[Descriptor.LEVEL_MAX + 1];
 
+    /** Since when the unit at each level has had a group that is too small, or 0. */
+    private final long[] undersizedNanos = new long[Descriptor.LEVEL_MAX + 1];
+
     private record Sized(Descriptor group, int size) {}
 
     public LeaderDuties(
@@ -137,6 +140,10 @@ public final class LeaderDuties {
                 sized.stream().min(Comparator.comparingInt(Sized::size)).orElse(null);
         if (smallest == null || smallest.size() >= settings.formation().groupMin()) {
             postponedNanos[membership.level()] = 0;
+            undersizedNanos[membership.level()] = 0;
+            return;
+        }
+        if (!staysUndersized(membership.level())) {
             return;
         }
         int sizeMax = settings.formation().groupMax() - smallest.size();
@@ -145,6 +152,14 @@ public final class LeaderDuties {
                 .max(Comparator.<Sized>comparingInt(other -> sharedLabels(smallest, other))
                         .thenComparingInt(other -> -other.size()))
                 .ifPresent(other -> merge(membership, smallest.group(), other.group()));
+    }
+
+    /** A group is briefly too small while its members restart, and a merge would discard its entries. */
+    private boolean staysUndersized(int level) {
+        if (undersizedNanos[level] == 0) {
+            undersizedNanos[level] = local.nowNanos();
+        }
+        return local.nowNanos() - undersizedNanos[level] >= settings.formation().vanishedNanos();
     }
 
     private static int sharedLabels(Sized one, Sized other) {
