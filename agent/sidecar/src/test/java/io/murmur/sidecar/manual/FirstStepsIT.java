@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +36,15 @@ class FirstStepsIT {
         return printed;
     }
 
+    private static void assertContains(String expected, @Nullable String printed) {
+        assertTrue(printed != null && printed.contains(expected), () -> "no '" + expected + "' in: " + printed);
+    }
+
     @Test
     @Timeout(600)
     void readme() throws Exception {
         Map<String, String> printed = follow("README.md");
-        assertTrue(String.valueOf(printed.get("./murmur demo")).contains("Done"));
+        assertContains("Done", printed.get("./murmur demo"));
         assertEquals("hello\n", printed.get("./murmur get greeting --api http://127.0.0.1:7957"));
     }
 
@@ -48,12 +53,9 @@ class FirstStepsIT {
     void gettingStarted() throws Exception {
         Map<String, String> printed = follow("docs/start/getting-started.md");
         assertEquals("hello\n", printed.get("./murmur get greeting --api http://127.0.0.1:7967"));
-        assertTrue(String.valueOf(printed.get("curl http://127.0.0.1:7957/v1/entries/greeting"))
-                .contains("\"value\":\"hello\""));
-        assertTrue(String.valueOf(printed.get("./murmur tree --api http://127.0.0.1:7957"))
-                .contains("ada"));
-        assertTrue(String.valueOf(printed.get("./murmur leader --api http://127.0.0.1:7957"))
-                .contains(" leads"));
+        assertContains("\"value\":\"hello\"", printed.get("curl http://127.0.0.1:7957/v1/entries/greeting"));
+        assertContains("ada", printed.get("./murmur tree --api http://127.0.0.1:7957"));
+        assertContains(" leads", printed.get("./murmur leader --api http://127.0.0.1:7957"));
     }
 
     @Test
@@ -72,8 +74,7 @@ class FirstStepsIT {
         try (Newcomer newcomer = new Newcomer(folder)) {
             Map<String, String> printed = newcomer.follow(new Listing(page, commands));
             assertEquals("on\n", printed.get("./murmur get flags/dark-mode"));
-            assertTrue(
-                    String.valueOf(printed.get("./murmur service find worker")).contains(":9000"));
+            assertContains(":9000", printed.get("./murmur service find worker"));
             assertEquals("42\n", printed.get("./murmur ledger get jobs/next"));
         }
     }

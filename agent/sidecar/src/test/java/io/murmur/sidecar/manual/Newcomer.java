@@ -3,6 +3,8 @@ package io.murmur.sidecar.manual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.sidecar.Main;
+import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
 final class Newcomer implements AutoCloseable {
     private static final Pattern PORT = Pattern.compile("\\b79[0-9][67]\\b");
     private static final Pattern API = Pattern.compile("API at (http://\\S+)\\s");
+    private static final Pattern NODE = Pattern.compile("  (leader|deputy)");
     private static final long PATIENCE_SECONDS = 60;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -40,7 +43,7 @@ final class Newcomer implements AutoCloseable {
     private final List<Agent> agents = new ArrayList<>();
 
     /** An agent that runs in the background, as if in a terminal of its own. */
-    private record Agent(Process process, Path log) {}
+    private record Agent(Process process, Path log, boolean inTree) {}
 
     Newcomer(Path folder) throws IOException {
         this.folder = folder;
@@ -95,7 +98,7 @@ final class Newcomer implements AutoCloseable {
 
     private void startAgent(String line) throws IOException {
         Path log = Files.createTempFile(folder, "agent", ".log");
-        agents.add(new Agent(shell("exec " + line, log), log));
+        agents.add(new Agent(shell("exec " + line, log), log, line.contains("--topology hierarchical")));
     }
 
     /** Waits until all agents are members of the swarm and can do what they are asked. */
@@ -108,6 +111,23 @@ final class Newcomer implements AutoCloseable {
                 }
             }
         }
+        for (Agent agent : agents) {
+            if (agent.inTree) {
+                Eventually.until(() -> listsAllAgents(Files.readString(agent.log)));
+            }
+        }
+    }
+
+    /** An agent is ready before its leader's next heartbeat names the deputies. A person types more slowly. */
+    private boolean listsAllAgents(String log) throws IOException {
+        Matcher api = API.matcher(log);
+        return api.find()
+                && CommandResult.of("tree", "--api=" + api.group(1))
+                                .out()
+                                .lines()
+                                .filter(NODE.asPredicate())
+                                .count()
+                        == agents.size();
     }
 
     private boolean isReady(String log) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.TreeConfig;
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.TallyQuery;
@@ -97,8 +98,9 @@ public final class TestSwarm implements AutoCloseable {
             started++;
             if (!bystanders.isEmpty()) {
                 awaitTree();
+                // no more than two, because an agent with a zone prefers a nearer group to its seed's
                 assertTrue(
-                        groups().stream().filter(group -> ownAgents(group) > 0).count() >= Math.min(agents.size(), 3),
+                        groups().stream().filter(group -> ownAgents(group) > 0).count() >= Math.min(agents.size(), 2),
                         "the test's agents are in different groups");
             }
             return agent;
@@ -125,9 +127,15 @@ public final class TestSwarm implements AutoCloseable {
         return startTree(size, _ -> yaml);
     }
 
-    /** Blocks until every group has a leader and at most the maximum size, and every agent can gather all agents. */
+    /** Blocks until every group has a leader, none is due to split or merge, and every agent can gather all agents. */
     public void awaitTree() {
-        Eventually.until(() -> all().stream().allMatch(this::seesWholeTree));
+        Eventually.until(() -> all().stream().allMatch(this::seesWholeTree) && !isMergeDue());
+    }
+
+    private boolean isMergeDue() {
+        int[] sizes = groups().stream().mapToInt(List::size).sorted().toArray();
+        TreeConfig tree = all().getFirst().node().config().tree();
+        return sizes.length > 1 && sizes[0] < tree.groupMin() && sizes[0] + sizes[1] <= tree.groupMax();
     }
 
     private boolean seesWholeTree(Sidecar agent) {
