@@ -94,9 +94,9 @@ final class Applicant {
         }
     }
 
-    private boolean needsPassport() throws SwarmFileException {
+    private boolean needsPassport() throws IOException {
         held = null;
-        if (Files.notExists(file)) {
+        if (Files.notExists(file) || Files.size(file) == 0) {
             return environment.enrols();
         }
         Credential saved;
@@ -104,7 +104,8 @@ final class Applicant {
             saved = SwarmFile.CREDENTIAL.read(file);
         } catch (SwarmFileException e) {
             if (environment.enrols()) {
-                throw e; // the setting may name the wrong file, which must not be overwritten
+                // the setting may name the wrong file, which must not be overwritten
+                throw new IOException(e.getMessage() + "; if it is a damaged passport, delete it", e);
             }
             return false;
         }

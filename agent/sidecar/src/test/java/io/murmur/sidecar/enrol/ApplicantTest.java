@@ -203,6 +203,15 @@ class ApplicantTest {
         run(10);
         assertEquals("notes", Files.readString(file));
         assertTrouble("contains no murmur passport");
+        assertTrouble("delete it");
+    }
+
+    @Test
+    void anEmptyFileIsReplaced() throws IOException {
+        Files.writeString(file, "");
+        run(10);
+        assertTrue(saved().passport().untilMillis() > world.clock.millis());
+        assertEquals(List.of(), troubles.active());
     }
 
     @Test
