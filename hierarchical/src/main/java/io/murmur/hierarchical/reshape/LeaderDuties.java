@@ -154,7 +154,7 @@ public final class LeaderDuties {
                 .ifPresent(other -> merge(membership, smallest.group(), other.group()));
     }
 
-    /** A group is briefly too small while its members restart, and a merge would discard its entries. */
+    /** A group is briefly too small while its members restart, and a merge would mix its entries with another group's. */
     private boolean staysUndersized(int level) {
         if (undersizedNanos[level] == 0) {
             undersizedNanos[level] = local.nowNanos();

@@ -56,6 +56,15 @@ class JoiningTest {
         assertEquals(Set.of(Swarm.address(UNIT_LEADER), Swarm.address(UNIT_MEMBER)), joinTargets(scene, 20));
     }
 
+    @Test
+    void aRestartedAgentContactsSeveralFormerPeersAtOnce() {
+        List<Address> peers = List.of(Swarm.address(1), Swarm.address(2), Swarm.address(3));
+        Scene scene = Scene.resumed(new SeedList(List.of(), false, peers));
+        scene.rig.sent();
+        scene.rig.run(150 * MILLI); // one retry
+        assertEquals(Set.copyOf(peers), joinTargets(scene, 0));
+    }
+
     private static boolean admits(Scene scene, long group) {
         Message join = new Message.Join(Swarm.member(Scene.OUTSIDER));
         scene.rig.sent();

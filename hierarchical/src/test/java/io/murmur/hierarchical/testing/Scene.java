@@ -60,11 +60,14 @@ public final class Scene {
     }
 
     private Scene(int members, KnownTree tree, SeedList seeds) {
+        this(members, tree, seeds, ElectionStore.FORGETFUL);
+    }
+
+    private Scene(int members, KnownTree tree, SeedList seeds, ElectionStore store) {
         rig = new Rig(
                 members,
                 Settings.lan(),
-                local -> hierarchy[0] = new Hierarchy(
-                        local, HierarchySettings.lan(), tree, ElectionStore.FORGETFUL, ValueInterner.NONE),
+                local -> hierarchy[0] = new Hierarchy(local, HierarchySettings.lan(), tree, store, ValueInterner.NONE),
                 seeds);
     }
 
@@ -113,6 +116,16 @@ public final class Scene {
     /** An agent that has just started without a group. */
     public static Scene started(SeedList seeds) {
         return new Scene(1, KnownTree.NONE, seeds);
+    }
+
+    /** An agent that has just restarted in its persisted group. */
+    public static Scene resumed(SeedList seeds) {
+        return new Scene(1, KnownTree.NONE, seeds, new ElectionStore() {
+            @Override
+            public long group() {
+                return GROUP;
+            }
+        });
     }
 
     /** A member of a leaderless group of four. It knows a node of the parent unit, and a seed. */

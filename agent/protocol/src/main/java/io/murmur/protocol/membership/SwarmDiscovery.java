@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
  * periodically sends a join to a dead member, and in a flat swarm also to a seed that is not a live member.
  */
 public final class SwarmDiscovery {
-    /**
-     * The number of seeds contacted per attempt in a flat swarm. With groups it is one, as an agent joins one group.
-     */
+    /** The number of seeds contacted per attempt, except by an agent that needs a group: it must join only one. */
     private static final int SEEDS_PER_ATTEMPT = 3;
 
     /** The number of dead members contacted per attempt when they outnumber the live ones. */
@@ -102,7 +100,8 @@ public final class SwarmDiscovery {
 
     private void contactSeeds() {
         int first = local.random().nextInt(seeds.size());
-        for (int i = 0; i < Math.min(extension.formsGroups() ? 1 : SEEDS_PER_ATTEMPT, seeds.size()); i++) {
+        int count = extension.formsGroups() && local.group() == 0 ? 1 : SEEDS_PER_ATTEMPT;
+        for (int i = 0; i < Math.min(count, seeds.size()); i++) {
             Address seed = seeds.get((first + i) % seeds.size());
             if (!extension.requestsJoin(seed)) {
                 sendJoin(seed);

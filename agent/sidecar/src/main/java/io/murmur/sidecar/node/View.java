@@ -69,7 +69,9 @@ public record View(
 
     /** Returns the part that is persisted for the next run. */
     SavedState savedState() {
-        return new SavedState(state, home, roster, contacts(), dead, lastVersion);
+        // members that leave at the same time may be restarting too, and the group needs them to elect a leader
+        boolean keepsPeers = tree != null && lifecycle.leaving();
+        return new SavedState(state, home, roster, contacts(), keepsPeers, dead, lastVersion);
     }
 
     /** Returns the first nodes of the highest units, through which the groups find each other after all restart. */

@@ -13,8 +13,15 @@ import java.util.List;
  * @param home the entries of scope {@code agent}, which are not replicated
  * @param roster the members that it knows
  * @param contacts the addresses of a few agents of other groups, in a tree
+ * @param keepsPeers whether the saved addresses stay as they are
  * @param dead the dead members that it still waits for
  * @param lastVersion the highest version that it has issued or seen
  */
 public record SavedState(
-        State state, State home, Roster roster, List<Address> contacts, List<Departure> dead, long lastVersion) {}
+        State state,
+        State home,
+        Roster roster,
+        List<Address> contacts,
+        boolean keepsPeers,
+        List<Departure> dead,
+        long lastVersion) {}

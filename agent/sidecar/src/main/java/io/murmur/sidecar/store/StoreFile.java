@@ -162,7 +162,9 @@ final class StoreFile {
         if (held.roster() != roster || !held.contacts().equals(contacts)) {
             roster = held.roster();
             contacts = held.contacts();
-            write(held.roster(), self);
+            if (!held.keepsPeers()) {
+                write(held.roster(), self);
+            }
             write(DepartureCodec.bytes(held.dead()), dead);
         }
     }

@@ -27,7 +27,7 @@ class DepartureCodecTest {
     private static List<Departure> saveAndRestore(Path folder, List<Departure> dead) throws StoreException {
         try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {
             Roster roster = Roster.of(dead.stream().map(Departure::member).toList());
-            store.track(() -> new SavedState(SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), dead, 0));
+            store.track(() -> new SavedState(SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), false, dead, 0));
             store.save();
         }
         try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {

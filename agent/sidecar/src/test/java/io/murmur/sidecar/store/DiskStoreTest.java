@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
@@ -211,6 +215,27 @@ class DiskStoreTest {
 
     private Path file() {
         return directory.resolve("agent.mv");
+    }
+
+    @Test
+    void anAgentThatIsLeavingATreeRemembersPeersThatLeaveWithIt() throws StoreException {
+        Member peer = new Member(5, new Address(0, 0xFFFF_7F00_0001L, 7_946), 0, Status.ALIVE, "ben");
+        assertEquals(List.of(peer.address()), savePeers(peer, false));
+        assertEquals(List.of(peer.address()), savePeers(peer.with(Status.LEFT), true));
+        assertEquals(List.of(), savePeers(peer.with(Status.LEFT), false));
+    }
+
+    /** Saves a roster, and returns the peers that the next run finds. */
+    private List<Address> savePeers(Member peer, boolean keepsPeers) throws StoreException {
+        try (DiskStore store = open()) {
+            Roster roster = Roster.of(List.of(peer));
+            store.track(() ->
+                    new SavedState(SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), keepsPeers, List.of(), 0));
+            store.saved().join();
+        }
+        try (DiskStore store = open()) {
+            return store.restored().peers();
+        }
     }
 
     private static void save(DiskStore store, State state, long lastVersion) {

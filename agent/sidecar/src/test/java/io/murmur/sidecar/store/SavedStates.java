@@ -18,7 +18,7 @@ final class SavedStates {
     private SavedStates() {}
 
     static SavedState of(State state, long lastVersion) {
-        return new SavedState(state, EMPTY, Roster.empty(), List.of(), List.of(), lastVersion);
+        return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), lastVersion);
     }
 
     /** Returns a state with entries of 100 bytes, whose values depend on the version. */
