@@ -98,7 +98,7 @@ public final class TestSwarm implements AutoCloseable {
             started++;
             if (!bystanders.isEmpty()) {
                 awaitTree();
-                // no more than two, because an agent with a zone prefers a nearer group to its seed's
+                // two groups suffice, because an agent with a zone prefers a nearer group to its seed's
                 assertTrue(
                         groups().stream().filter(group -> ownAgents(group) > 0).count() >= Math.min(agents.size(), 2),
                         "the test's agents are in different groups");
