@@ -97,6 +97,11 @@
       <dependencies>
         <dependency>
           <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>io.murmur</groupId>
           <artifactId>murmur-telemetry-schema</artifactId>
           <type>test-jar</type>
         </dependency>

@@ -16,8 +16,8 @@ import java.lang.System.Logger;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ final class Applicant {
     private final Trust trust;
     private final Troubles troubles;
     private final Environment environment;
-    private final SecureRandom random = new SecureRandom();
+    private final RandomGenerator random;
 
     /** The renewable passport in the file, as of the last attempt. */
     private @Nullable Credential held;
@@ -65,17 +65,26 @@ final class Applicant {
     /** The issuer whose response is outstanding. */
     private @Nullable Address awaited;
 
-    private volatile long nonce = random.nextLong();
+    private volatile long nonce;
     private int attempts;
     private int waitTicks;
 
-    Applicant(OwnerKey key, String name, Path file, Trust trust, Troubles troubles, Environment environment) {
+    Applicant(
+            OwnerKey key,
+            String name,
+            Path file,
+            Trust trust,
+            Troubles troubles,
+            Environment environment,
+            RandomGenerator random) {
         this.key = key;
         this.name = name;
         this.file = file;
         this.trust = trust;
         this.troubles = troubles;
         this.environment = environment;
+        this.random = random;
+        this.nonce = random.nextLong();
     }
 
     /** Requests a passport if one is needed and the previous attempt has timed out. Call it once a second. */

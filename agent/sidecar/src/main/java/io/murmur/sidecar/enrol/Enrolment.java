@@ -18,6 +18,7 @@ import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -86,7 +87,13 @@ public final class Enrolment implements Feature {
             delegation.poll();
         }
         applicant = new Applicant(
-                key, node.self().name(), Path.of(security.passport()), trust, node.troubles(), new NodeEnvironment());
+                key,
+                node.self().name(),
+                Path.of(security.passport()),
+                trust,
+                node.troubles(),
+                new NodeEnvironment(),
+                new SecureRandom());
         channel.listen(REQUEST, this::onRequest);
         channel.listen(RESPONSE, (_, body) -> onResponse(body));
     }

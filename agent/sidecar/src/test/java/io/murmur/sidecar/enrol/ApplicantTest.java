@@ -23,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class ApplicantTest {
         issuers = List.of(new TestIssuer(world, folder), new TestIssuer(world, folder));
         token = issuers.getFirst().invite(1);
         file = folder.resolve("agent.passport");
-        applicant = new Applicant(key, "ada", file, world.trust, troubles, new Network());
+        applicant = new Applicant(key, "ada", file, world.trust, troubles, new Network(), new Random(1));
     }
 
     /** The issuers have the ports 1 and 2. */
@@ -166,7 +167,8 @@ class ApplicantTest {
 
     @Test
     void anAgentWithTheWrongAuthorityKeyTakesNoUseOfTheToken() {
-        Applicant mistaken = new Applicant(key, "ada", file, new TestIssuer.World().trust, troubles, new Network());
+        Applicant mistaken =
+                new Applicant(key, "ada", file, new TestIssuer.World().trust, troubles, new Network(), new Random(1));
         mistaken.tick();
         mistaken.receive(inFlight.remove());
 
@@ -181,7 +183,7 @@ class ApplicantTest {
         run(5);
         assertTrouble("cannot enrol");
         token = new JoinToken(issuers.getLast().invite(1).key(), new HostPort("127.0.0.1", 2));
-        run(5);
+        run(10); // the third attempt is retried after up to 6 s
         assertEquals(List.of(issuers.getLast().key.publicKey()), saved().issuers());
     }
 
