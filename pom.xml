@@ -53,6 +53,7 @@
     <uplot.version>1.6.30</uplot.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <corretto.version>2.5.0</corretto.version>
+    <jblst.version>0.3.17</jblst.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.18</slf4j.version>
 
@@ -146,6 +147,11 @@
       </dependency>
       <dependency>
         <groupId>io.murmur</groupId>
+        <artifactId>murmur-bls</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
         <artifactId>murmur-ledger</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -164,6 +170,18 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <!-- It declares Guava, and does not use it. -->
+      <dependency>
+        <groupId>tech.pegasys</groupId>
+        <artifactId>jblst</artifactId>
+        <version>${jblst.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>software.amazon.cryptools</groupId>

@@ -152,6 +152,13 @@
                     <exclude>**/*.jnilib</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>tech.pegasys:jblst</artifact>
+                  <excludes>
+                    <exclude>**/*.dll</exclude>
+                    <exclude>**/*.dylib</exclude>
+                  </excludes>
+                </filter>
                 <!-- The native library is installed with those of the runtime. -->
                 <filter>
                   <artifact>software.amazon.cryptools:*</artifact>

@@ -31,6 +31,7 @@ class ArchitecturePageTest {
             "hierarchical",
             "agent/telemetry",
             "agent/config",
+            "agent/bls",
             "agent/ledger",
             "agent/sidecar",
             "sim",
