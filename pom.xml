@@ -33,6 +33,7 @@
     <!-- Every version in one place; docs/internals/decisions/0002-build.md explains which are pinned and why. -->
     <jspecify.version>1.0.1</jspecify.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <hash4j.version>0.31.0</hash4j.version>
     <netty.version>4.2.18.Final</netty.version>
     <opentelemetry.version>1.65.0</opentelemetry.version>
     <opentelemetry-sender-jdk.version>1.63.0</opentelemetry-sender-jdk.version>
@@ -165,6 +166,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dynatrace.hash4j</groupId>
+        <artifactId>hash4j</artifactId>
+        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

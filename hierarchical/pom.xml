@@ -20,6 +20,10 @@
       <groupId>io.murmur</groupId>
       <artifactId>murmur-protocol</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -36,7 +40,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The hierarchical kernel depends on the protocol kernel only.</message>
+                  <message>The hierarchical kernel depends on the protocol kernel and hash4j (HyperLogLog) only.</message>
                   <excludes>
                     <exclude>*</exclude>
                   </excludes>
@@ -44,6 +48,7 @@
                     <include>io.murmur:murmur-protocol</include>
                     <include>org.jspecify:jspecify</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
+                    <include>com.dynatrace.hash4j:hash4j</include>
                     <include>*:*:*:*:test</include>
                   </includes>
                 </bannedDependencies>

@@ -15,6 +15,7 @@ import java.util.List;
 class ArchitectureTest {
     /** In the reading order of the module's package-info. */
     private static final List<String> PACKAGES = List.of(
+            "summary",
             "tree",
             "wire",
             "voting.agreement",

@@ -1,0 +1,69 @@
+package io.murmur.hierarchical.summary;
+
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+
+/** The exact count, sum and extremes of some numbers, in millionths. All are 0 if there are no numbers. */
+public record Tally(int count, BigInteger sum, long min, long max) {
+    public static final Tally NONE = new Tally(0, BigInteger.ZERO, 0, 0);
+
+    public static Tally of(long value) {
+        return new Tally(1, BigInteger.valueOf(value), value, value);
+    }
+
+    /** Returns whether the counts can be added. Only forged ones are too high. */
+    boolean canAdd(Tally other) {
+        return (long) count + other.count <= Integer.MAX_VALUE;
+    }
+
+    /** Adds the tally of other agents. If the count would overflow, returns the smaller of the two. */
+    public Tally plus(Tally other) {
+        if (count == 0 || other.count == 0) {
+            return count == 0 ? other : this;
+        }
+        if (!canAdd(other)) {
+            return count <= other.count ? this : other;
+        }
+        return new Tally(count + other.count, sum.add(other.sum), Math.min(min, other.min), Math.max(max, other.max));
+    }
+
+    /** Returns the mean in millionths, rounded half to even; 0 if there are no numbers. */
+    public long mean() {
+        return new BigDecimal(sum)
+                .divide(BigDecimal.valueOf(Math.max(1, count)), 0, RoundingMode.HALF_EVEN)
+                .longValue();
+    }
+
+    /** Returns whether any numbers have this count, sum and these extremes. */
+    public boolean isPossible() {
+        if (count <= 0) {
+            return equals(NONE);
+        }
+        BigInteger others = BigInteger.valueOf(count - 1L);
+        BigInteger low = BigInteger.valueOf(min);
+        BigInteger high = BigInteger.valueOf(max);
+        return min <= max
+                && sum.compareTo(low.multiply(others).add(high)) >= 0
+                && sum.compareTo(high.multiply(others).add(low)) <= 0;
+    }
+
+    public void write(RecordWriter to) {
+        to.u32(count)
+                .u64(sum.shiftRight(Long.SIZE).longValue())
+                .u64(sum.longValue())
+                .u64(min)
+                .u64(max);
+    }
+
+    /** Reads a tally. An impossible one fails the reader's check. */
+    public static Tally read(RecordReader from) {
+        int count = from.u32();
+        byte[] sum = from.bytes(2 * Long.BYTES).toArray();
+        Tally tally = new Tally(count, sum.length == 0 ? BigInteger.ZERO : new BigInteger(sum), from.u64(), from.u64());
+        from.check(tally.isPossible());
+        return tally;
+    }
+}
