@@ -39,5 +39,11 @@ public final class TimerKinds {
     /** A timeout within an agreement round. */
     public static final int AGREEMENT = Timer.EXTENSION + 33;
 
+    /** Deletes the superseded parts of sets, maps, maxima and minima. */
+    public static final int MERGING = Timer.EXTENSION + 48;
+
+    /** Writes and folds the shares of counters. */
+    public static final int COUNTERS = Timer.EXTENSION + 49;
+
     private TimerKinds() {}
 }

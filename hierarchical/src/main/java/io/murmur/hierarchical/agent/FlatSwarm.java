@@ -4,6 +4,10 @@ import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.bridge.FlatSide;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.merging.MergingExtension;
+import io.murmur.hierarchical.merging.MergingValues;
+import io.murmur.hierarchical.merging.part.PartKey;
+import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.host.AgentContext;
@@ -11,15 +15,20 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a flat swarm: voting, and the agent's part in a switch to a tree. */
-public final class FlatSwarm implements Extension, LegacyAware, Decider {
+public final class FlatSwarm implements Extension, LegacyAware, Decider, MergingExtension {
+    private final AgentContext local;
     private final FlatSide side;
     private final @Nullable Decisions decisions;
+
+    /** Null until the agent meets a value that merges. */
+    private @Nullable MergingValues merging;
 
     /**
      * Creates the extension.
@@ -28,8 +37,28 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider {
      * @param decisions null if the agent takes no part in decisions
      */
     public FlatSwarm(AgentContext local, FormationSettings tree, @Nullable Decisions decisions) {
+        this.local = local;
         this.side = new FlatSide(local, tree);
         this.decisions = decisions;
+    }
+
+    @Override
+    public MergingValues merging() {
+        if (merging == null) {
+            merging = new MergingValues(local);
+        }
+        return merging;
+    }
+
+    @Override
+    public @Nullable Parts parts() {
+        return merging == null ? null : merging.parts();
+    }
+
+    private void onPossiblePart(Entry entry) {
+        if (PartKey.isPart(entry)) {
+            merging().onPart(entry);
+        }
     }
 
     @Override
@@ -45,6 +74,7 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider {
 
     @Override
     public void start() {
+        local.state().forEach(Scope.SWARM, this::onPossiblePart);
         side.start();
         if (decisions != null) {
             decisions.start();
@@ -70,6 +100,7 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider {
 
     @Override
     public void onEntryApplied(Entry entry) {
+        onPossiblePart(entry);
         side.onEntryApplied(entry);
         if (decisions != null) {
             decisions.onEntry(entry);
@@ -94,6 +125,8 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider {
     public void fire(long token) {
         if (Timer.kind(token) == TimerKinds.BRIDGE) {
             side.fire();
+        } else if (Timer.kind(token) == TimerKinds.MERGING || Timer.kind(token) == TimerKinds.COUNTERS) {
+            merging().fire(token);
         } else if (decisions != null) {
             decisions.fire(token);
         }

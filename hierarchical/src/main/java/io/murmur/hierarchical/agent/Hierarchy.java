@@ -19,6 +19,10 @@ import io.murmur.hierarchical.index.ServiceIndex;
 import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.merging.MergingExtension;
+import io.murmur.hierarchical.merging.MergingValues;
+import io.murmur.hierarchical.merging.part.PartKey;
+import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.Descriptor;
@@ -34,6 +38,7 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
@@ -44,7 +49,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
-public final class Hierarchy implements Extension, LegacyAware, Decider {
+public final class Hierarchy implements Extension, LegacyAware, Decider, MergingExtension {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
@@ -54,6 +59,9 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     private final FactIndex facts;
     private final FactKeeper keeper;
     private final @Nullable Decisions decisions;
+
+    /** Null until the agent meets a value that merges. */
+    private @Nullable MergingValues merging;
     /** Null while no gather or lookup involves this agent. */
     private @Nullable SwarmQueries queries;
     /** Null until a large value, a replica count or an expiring key involves this agent. */
@@ -203,6 +211,25 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
     }
 
     @Override
+    public MergingValues merging() {
+        if (merging == null) {
+            merging = new MergingValues(local);
+        }
+        return merging;
+    }
+
+    @Override
+    public @Nullable Parts parts() {
+        return merging == null ? null : merging.parts();
+    }
+
+    private void onPossiblePart(Entry entry) {
+        if (PartKey.isPart(entry)) {
+            merging().onPart(entry);
+        }
+    }
+
+    @Override
     public @Nullable Decisions decisions() {
         return decisions;
     }
@@ -231,6 +258,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
      */
     @Override
     public void start() {
+        local.state().forEach(Scope.SWARM, this::onPossiblePart);
         if (decisions != null) {
             decisions.start();
         }
@@ -338,6 +366,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
             case TimerKinds.TICK -> tick();
             case TimerKinds.GATHER, TimerKinds.INDEX -> queries().fire(kind);
             case TimerKinds.VALUES -> links().fire(Timer.turn(token), queries().gather());
+            case TimerKinds.MERGING, TimerKinds.COUNTERS -> merging().fire(token);
             case TimerKinds.ORDERS -> treeProtocol.flushOrders();
             case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
@@ -363,6 +392,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider {
 
     @Override
     public void onEntryApplied(Entry entry) {
+        onPossiblePart(entry);
         keeper.onApplied(entry);
         treeProtocol.legacy().onEntryApplied(entry);
         if (bridge != null) {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.kv;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.config.HeapShares;
+import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
@@ -176,7 +177,7 @@ public final class Entries {
     /** Returns whether this is an agent's internal entry. These are hidden unless a client selects them. */
     public static boolean isReserved(Entry entry) {
         OwnedName owned = OwnedName.read(entry.keyBytes());
-        return owned != null && owned.isReserved();
+        return owned == null ? PartKey.isPart(entry) : owned.isReserved();
     }
 
     private static boolean matches(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {

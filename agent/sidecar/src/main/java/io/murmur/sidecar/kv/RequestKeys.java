@@ -1,5 +1,6 @@
 package io.murmur.sidecar.kv;
 
+import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
@@ -73,6 +74,10 @@ public final class RequestKeys {
         if (owned != null && owned.isReserved()) {
             throw new ApiException(
                     Problem.of(ProblemKind.RESERVED, "choose a name that does not begin with " + OwnedName.RESERVED));
+        }
+        if (PartKey.isPart(key)) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.RESERVED, "this key is a part of a value that merges; use the routes of its kind"));
         }
         return key;
     }

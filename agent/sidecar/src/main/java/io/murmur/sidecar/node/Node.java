@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.BatchOutcome;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -35,6 +36,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
@@ -416,13 +418,14 @@ public final class Node implements AutoCloseable {
         });
     }
 
-    private <T> CompletableFuture<T> write(NettyHost.Command<T> conditional) {
+    /** Runs a command that writes, once the agent is ready. Completes as {@code store.sync} demands. */
+    public <T> CompletableFuture<T> write(BiFunction<Agent, Long, T> command) {
         NotPersistedException rejection = durability.rejection();
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
         }
         CompletableFuture<T> outcome = new CompletableFuture<>();
-        onLoop(() -> host.write(conditional, outcome), outcome);
+        onLoop(() -> host.write(command::apply, outcome), outcome);
         return outcome.thenCompose(durability::acknowledge);
     }
 

@@ -3,6 +3,8 @@ package io.murmur.sidecar.node;
 import io.murmur.hierarchical.agent.LegacyAware;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.merging.MergingExtension;
+import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param ends identifies expired entries, which readers must not see
  * @param tree the agent's view of the group tree, or null in a flat swarm
  * @param legacy the evidence of agents that look for tags and services under scope {@code swarm}; empty if there are none
+ * @param indexed null if the agent has never had a part of a value that merges
  */
 public record View(
         State state,
@@ -42,7 +45,8 @@ public record View(
         long lastVersion,
         ExpiryIndex ends,
         @Nullable TreeView tree,
-        List<LegacyEvidence> legacy) {
+        List<LegacyEvidence> legacy,
+        @Nullable Parts indexed) {
     private static final int CONTACTS_MAX = 3;
 
     static View of(Agent agent, @Nullable TreeView tree) {
@@ -55,7 +59,13 @@ public record View(
                 agent.lastVersion(),
                 agent.expiries(),
                 tree,
-                legacyOf(agent));
+                legacyOf(agent),
+                agent.extension() instanceof MergingExtension merging ? merging.parts() : null);
+    }
+
+    /** Returns the parts of the values that merge in {@link #state}. */
+    public Parts parts() {
+        return indexed == null ? Parts.NONE : indexed;
     }
 
     private static List<LegacyEvidence> legacyOf(Agent agent) {

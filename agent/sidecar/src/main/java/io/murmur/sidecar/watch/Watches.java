@@ -17,6 +17,7 @@ import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.LatestValueStream;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
@@ -28,6 +29,7 @@ import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Handles requests to watch changes. */
 public final class Watches implements Feature {
@@ -64,6 +66,15 @@ public final class Watches implements Feature {
             watch.start(since, heartbeatNanos);
             return watch;
         });
+    }
+
+    /**
+     * Returns a response that streams a value derived from the node's view: first its current state, then every change.
+     *
+     * @param source is called on the event loop after each change of an entry or a member, so it must be quick
+     */
+    public ApiResponse latest(String name, Supplier<LatestValueStream.@Nullable Snapshot> source) {
+        return LatestValueStream.response(name, heartbeatNanos, feed::addListener, feed::removeListener, source);
     }
 
     private Filter filter(ApiRequest request) throws ApiException {

@@ -29,7 +29,8 @@ class CutOffWatchTest {
                 0,
                 ExpiryIndex.NONE,
                 null,
-                List.of());
+                List.of(),
+                null);
     }
 
     @Test
