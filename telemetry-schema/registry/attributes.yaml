@@ -61,7 +61,7 @@ attributes:
     brief: The outcome of a handler's command.
     type:
       members:
-        - {id: succeeded, value: succeeded, brief: It exited with code 0., stability: development}
+        - {id: succeeded, value: succeeded, brief: "It exited with code 0, or with a code that is a choice of its question.", stability: development}
         - {id: failed, value: failed, brief: "It failed to start, timed out or exited with another code.", stability: development}
         - {id: dropped, value: dropped, brief: "It was not run, because the queue was full.", stability: development}
   - key: murmur.handler.trigger
@@ -81,6 +81,7 @@ attributes:
         - {id: pattern, value: pattern, brief: A pattern was detected., stability: development}
         - {id: event, value: event, brief: An event arrived., stability: development}
         - {id: query, value: query, brief: A query arrived., stability: development}
+        - {id: question, value: question, brief: A question awaits the agent's vote., stability: development}
   - key: murmur.handler.exit_code
     type: int
     stability: development

@@ -830,7 +830,7 @@ public final class MurmurAttributes {
 
     /** The outcome of a handler's command. */
     public enum HandlerOutcome {
-        /** It exited with code 0. */
+        /** It exited with code 0, or with a code that is a choice of its question. */
         SUCCEEDED("succeeded"),
         /** It failed to start, timed out or exited with another code. */
         FAILED("failed"),
@@ -874,7 +874,9 @@ public final class MurmurAttributes {
         /** An event arrived. */
         EVENT("event"),
         /** A query arrived. */
-        QUERY("query");
+        QUERY("query"),
+        /** A question awaits the agent's vote. */
+        QUESTION("question");
 
         private final String value;
 
@@ -1716,7 +1718,7 @@ public final class MurmurAttributes {
         static final Attribute GROUP_SIZE = new Attribute(MurmurAttributes.GROUP_SIZE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HANDLER_EXIT_CODE = new Attribute(MurmurAttributes.HANDLER_EXIT_CODE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HANDLER_OUTCOME = new Attribute(MurmurAttributes.HANDLER_OUTCOME, List.of("succeeded", "failed", "dropped"), Stability.DEVELOPMENT);
-        static final Attribute HANDLER_TRIGGER = new Attribute(MurmurAttributes.HANDLER_TRIGGER, List.of("member_joined", "member_returned", "member_dead", "member_left", "leader_changed", "group_lost", "group_resolved", "trouble", "trouble_ended", "pattern", "event", "query"), Stability.DEVELOPMENT);
+        static final Attribute HANDLER_TRIGGER = new Attribute(MurmurAttributes.HANDLER_TRIGGER, List.of("member_joined", "member_returned", "member_dead", "member_left", "leader_changed", "group_lost", "group_resolved", "trouble", "trouble_ended", "pattern", "event", "query", "question"), Stability.DEVELOPMENT);
         static final Attribute HIERARCHY_CHANGE = new Attribute(MurmurAttributes.HIERARCHY_CHANGE, List.of("regrouping", "division", "merger", "listing", "update", "loss", "abandonment", "referral", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy"), Stability.DEVELOPMENT);
         static final Attribute KEYRING_STEP = new Attribute(MurmurAttributes.KEYRING_STEP, List.of("add", "share", "use", "remove"), Stability.DEVELOPMENT);
         static final Attribute LEADER_RESIGNATION_REASON = new Attribute(MurmurAttributes.LEADER_RESIGNATION_REASON, List.of("lease_ended", "higher_term", "handed_over", "left"), Stability.DEVELOPMENT);

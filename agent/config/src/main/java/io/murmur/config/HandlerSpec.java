@@ -6,7 +6,7 @@ import java.util.List;
  * A command that the agent runs on an event.
  *
  * @param on the kind of event
- * @param name the name of the event or query; empty to match events of any name
+ * @param name the name of the event or query, or a prefix of the question's text; empty to match all
  * @param run the program and its arguments, which are not passed through a shell
  * @param within the command's timeout
  */
@@ -17,7 +17,7 @@ public record HandlerSpec(HandlerTrigger on, String name, List<String> run, Conf
     static final HandlerSpec NONE = new HandlerSpec(HandlerTrigger.EVENT, "", List.of(), ConfigDuration.parse("30s"));
 
     public HandlerSpec {
-        Check.that(on.named() || name.isEmpty(), "name applies only to on: event and on: query");
+        Check.that(on.named() || name.isEmpty(), "name applies only to on: event, on: query and on: question");
         Check.that(on != HandlerTrigger.QUERY || !name.isEmpty(), "on: query needs the name of the query");
         Check.that(
                 within.nanos() >= 1_000_000 && within.nanos() <= WITHIN_MAX.nanos(),

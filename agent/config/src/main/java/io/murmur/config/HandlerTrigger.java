@@ -13,15 +13,16 @@ public enum HandlerTrigger {
     TROUBLE_ENDED,
     PATTERN,
     EVENT,
-    QUERY;
+    QUERY,
+    QUESTION;
 
     /** Returns the name used in the configuration. */
     public String word() {
         return Scalars.name(this);
     }
 
-    /** Returns whether events of this kind have an application-defined name. */
+    /** Returns whether a handler can select events of this kind by name. */
     public boolean named() {
-        return this == EVENT || this == QUERY;
+        return this == EVENT || this == QUERY || this == QUESTION;
     }
 }

@@ -46,8 +46,12 @@ final class CommandRun {
         return new Result(exited ? process.exitCode() : -1, Bytes.of(output.bytes()), Bytes.of(errors.bytes()));
     }
 
-    /** The input fits into the pipe's buffer, so this does not block even if the command never reads it. */
+    /** A question may exceed the pipe's buffer, and a command that never reads it must still time out. */
     private static void writeInput(ChildProcess process, String json) {
+        Thread.ofPlatform().name("murmur-input").daemon().start(() -> write(process, json));
+    }
+
+    private static void write(ChildProcess process, String json) {
         try (OutputStream input = process.input()) {
             input.write(json.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

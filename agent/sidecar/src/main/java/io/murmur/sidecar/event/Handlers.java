@@ -24,8 +24,8 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.telemetry.FeatureSignals;
-import io.murmur.telemetry.metric.OutcomeCounts;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ public final class Handlers implements Observer, AutoCloseable {
     private @Nullable Long readyNanos;
     private long leader;
     private @Nullable ElectionEvent earlyElection;
-    private final OutcomeCounts<HandlerOutcome> runs = new OutcomeCounts<>(HandlerOutcome.class);
+    private final HandlerRuns runs = new HandlerRuns();
     private final BuiltInQueries builtIn = new BuiltInQueries();
     private volatile @Nullable Node node;
     private volatile @Nullable EventInbox inbox;
@@ -93,7 +93,12 @@ public final class Handlers implements Observer, AutoCloseable {
 
     /** Returns the number of runs by outcome, or an empty map if no handlers are configured. */
     public Map<HandlerOutcome, Long> runs() {
-        return configured().isEmpty() ? Map.of() : runs.snapshot();
+        return configured().isEmpty() ? Map.of() : runs.counts();
+    }
+
+    /** Creates the feature that runs the handlers of questions. Its runs count as those of other handlers do. */
+    public QuestionHandlers questions() {
+        return new QuestionHandlers(this::configured, runs, () -> signals, InstantSource.system());
     }
 
     private List<HandlerSpec> configured() {

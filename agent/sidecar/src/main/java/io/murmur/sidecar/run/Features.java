@@ -16,6 +16,7 @@ import io.murmur.sidecar.enrol.Enrolment;
 import io.murmur.sidecar.enrol.IssuerDirectory;
 import io.murmur.sidecar.event.EventRoutes;
 import io.murmur.sidecar.event.Handlers;
+import io.murmur.sidecar.event.QuestionHandlers;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.http.Route;
@@ -50,6 +51,7 @@ import io.murmur.sidecar.swarm.TreeTroubles;
 import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.voting.DecisionRoutes;
 import io.murmur.sidecar.voting.QuorumTrouble;
+import io.murmur.sidecar.voting.VoterQuestions;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.Watches;
 import io.murmur.telemetry.FeatureSignals;
@@ -186,6 +188,8 @@ final class Features {
         if (telemetry != null && !node.config().security().passport().isEmpty()) {
             telemetry.observePassport(admission::secondsLeft);
         }
+        QuestionHandlers questions = add(handlers.questions());
+        questions.add(new VoterQuestions(node));
         QuorumTrouble quorum = new QuorumTrouble(node.troubles());
         add(Feature.every(1, () -> quorum.tick(node.view(), node.decisions().view(), System.currentTimeMillis())));
     }
