@@ -146,6 +146,17 @@ attributes:
         - {id: share, value: share, brief: An existing key is distributed., stability: development}
         - {id: use, value: use, brief: A key becomes the primary., stability: development}
         - {id: remove, value: remove, brief: A key is removed., stability: development}
+  - key: murmur.aggregate.operation
+    stability: development
+    brief: An operation on an aggregate, or on the agent's own value for it.
+    type:
+      members:
+        - {id: define, value: define, brief: An aggregate is defined., stability: development}
+        - {id: delete, value: delete, brief: A definition is deleted., stability: development}
+        - {id: report, value: report, brief: The agent reports a value., stability: development}
+        - {id: withdraw, value: withdraw, brief: The agent withdraws its value., stability: development}
+        - {id: read, value: read, brief: The figures are read., stability: development}
+        - {id: prove, value: prove, brief: The figures are read with a proof for one agent., stability: development}
   - key: murmur.dns.outcome
     stability: development
     brief: The outcome of a DNS query.

@@ -758,6 +758,20 @@ metrics:
       - ref: error.type
         requirement_level:
           conditionally_required: If the change was rejected.
+  - name: murmur.aggregate.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the operations on aggregates that were requested at the agent.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.aggregate.operation
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the request was `refused` or `failed`, or its answer was `partial`.
   - name: murmur.dns.answers
     stability: development
     requirement_level: recommended

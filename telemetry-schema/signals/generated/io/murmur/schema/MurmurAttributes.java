@@ -80,6 +80,9 @@ public final class MurmurAttributes {
     /** The agent's configured zone, or `-` if it has none. */
     public static final AttributeKey<String> AGENT_ZONE = AttributeKey.stringKey("murmur.agent.zone");
 
+    /** An operation on an aggregate, or on the agent's own value for it. */
+    public static final AttributeKey<String> AGGREGATE_OPERATION = AttributeKey.stringKey("murmur.aggregate.operation");
+
     /** What changed in an agent or in its view of the swarm. */
     public static final AttributeKey<String> CHANGE_TYPE = AttributeKey.stringKey("murmur.change.type");
 
@@ -487,6 +490,33 @@ public final class MurmurAttributes {
         private final String value;
 
         AgentTrouble(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** An operation on an aggregate, or on the agent's own value for it. */
+    public enum AggregateOperation {
+        /** An aggregate is defined. */
+        DEFINE("define"),
+        /** A definition is deleted. */
+        DELETE("delete"),
+        /** The agent reports a value. */
+        REPORT("report"),
+        /** The agent withdraws its value. */
+        WITHDRAW("withdraw"),
+        /** The figures are read. */
+        READ("read"),
+        /** The figures are read with a proof for one agent. */
+        PROVE("prove");
+
+        private final String value;
+
+        AggregateOperation(String value) {
             this.value = value;
         }
 
@@ -1685,6 +1715,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
         static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "admission"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
+        static final Attribute AGGREGATE_OPERATION = new Attribute(MurmurAttributes.AGGREGATE_OPERATION, List.of("define", "delete", "report", "withdraw", "read", "prove"), Stability.DEVELOPMENT);
         static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "refusal"), Stability.DEVELOPMENT);
         static final Attribute CHECK_KIND = new Attribute(MurmurAttributes.CHECK_KIND, List.of("http", "tcp", "command"), Stability.DEVELOPMENT);
         static final Attribute CLOCK_CHANGE = new Attribute(MurmurAttributes.CLOCK_CHANGE, List.of("slept", "set", "differs", "agrees"), Stability.DEVELOPMENT);

@@ -223,6 +223,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Duration of the operations on aggregates that were requested at the agent. */
+    public static final Signal.Metric AGGREGATE_DURATION = new Signal.Metric(
+            "murmur.aggregate.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the operations on aggregates that were requested at the agent.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGGREGATE_OPERATION, Requirement.REQUIRED)));
+
     /** Duration of the health checks of the agent's services. */
     public static final Signal.Metric CHECK_DURATION = new Signal.Metric(
             "murmur.check.duration",
@@ -1387,6 +1398,7 @@ public final class MurmurMetrics {
             AGENT_TROUBLES,
             AGENT_TWINS,
             AGENT_VOTER,
+            AGGREGATE_DURATION,
             CHECK_DURATION,
             CLOCK_CHANGES,
             CLOCK_DIFFERENCE,
@@ -1639,6 +1651,11 @@ public final class MurmurMetrics {
     /** Whether the agent is a voter, as 1 or 0. Unit: {@code {voter}}. */
     public static LongGaugeBuilder agentVoter(Meter meter) {
         return meter.gaugeBuilder(AGENT_VOTER.name()).ofLongs().setUnit(AGENT_VOTER.unit()).setDescription(AGENT_VOTER.brief());
+    }
+
+    /** Duration of the operations on aggregates that were requested at the agent. Unit: {@code s}. */
+    public static DoubleHistogramBuilder aggregateDuration(Meter meter) {
+        return meter.histogramBuilder(AGGREGATE_DURATION.name()).setUnit(AGGREGATE_DURATION.unit()).setDescription(AGGREGATE_DURATION.brief());
     }
 
     /** Duration of the health checks of the agent's services. Unit: {@code s}. */

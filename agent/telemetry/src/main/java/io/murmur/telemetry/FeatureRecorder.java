@@ -2,6 +2,7 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
@@ -47,6 +48,7 @@ public final class FeatureRecorder implements FeatureSignals {
             + QueryResponder.values().length
             + LockOutcome.values().length
             + 1 // both operations on a lock can fail
+            + AggregateOperation.values().length * 4
             + KeyringStep.values().length * 6;
 
     /** Ranges from a check on loopback to a long wait for a lock. */
@@ -68,6 +70,7 @@ public final class FeatureRecorder implements FeatureSignals {
             DoubleHistogram queries,
             DoubleHistogram responses,
             DoubleHistogram locks,
+            DoubleHistogram aggregates,
             DoubleHistogram keys) {
         Instruments(Meter meter) {
             this(
@@ -76,6 +79,7 @@ public final class FeatureRecorder implements FeatureSignals {
                     seconds(MurmurMetrics.queryDuration(meter)),
                     seconds(MurmurMetrics.queryResponseDuration(meter)),
                     seconds(MurmurMetrics.lockDuration(meter)),
+                    seconds(MurmurMetrics.aggregateDuration(meter)),
                     seconds(MurmurMetrics.keyringChangeDuration(meter)));
         }
 
@@ -173,6 +177,16 @@ public final class FeatureRecorder implements FeatureSignals {
             series.put(MurmurAttributes.ERROR_TYPE, error);
         }
         instruments.keys.record(nanos / NANOS_PER_SECOND, series.build(), span);
+    }
+
+    /** The request and the gather have the spans. */
+    @Override
+    public void aggregated(AggregateOperation operation, String error, long nanos) {
+        AttributesBuilder series = Attributes.builder().put(MurmurAttributes.AGGREGATE_OPERATION, operation.value());
+        if (!error.isEmpty()) {
+            series.put(MurmurAttributes.ERROR_TYPE, error);
+        }
+        instruments.aggregates.record(nanos / NANOS_PER_SECOND, series.build());
     }
 
     /** Returns the parent under the causing entry or, without one, a new trace. Null if it is not sampled. */

@@ -1,6 +1,7 @@
 package io.murmur.telemetry;
 
 import io.murmur.protocol.state.Entry;
+import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
@@ -43,6 +44,9 @@ public interface FeatureSignals {
 
     /** Records a change of the swarm's keys. Call it on the request's thread. */
     default void keysChanged(KeyringStep step, String error, long nanos) {}
+
+    /** Records an operation on an aggregate. Its error is {@code refused}, {@code failed} or {@code partial}. */
+    default void aggregated(AggregateOperation operation, String error, long nanos) {}
 
     /**
      * How a handler's run ended.

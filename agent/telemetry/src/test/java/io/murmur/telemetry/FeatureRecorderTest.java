@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Entry;
+import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
@@ -56,6 +57,8 @@ class FeatureRecorderTest {
             signals.locked(LockOperation.ACQUIRE, LockOutcome.FAILED, "no_session", NANOS);
             signals.locked(LockOperation.RELEASE, LockOutcome.RELEASED, "", NANOS);
             signals.locked(LockOperation.RELEASE, LockOutcome.NOT_HELD, "", NANOS);
+            Stream.of(AggregateOperation.values()).forEach(operation -> signals.aggregated(operation, "", NANOS));
+            signals.aggregated(AggregateOperation.READ, "partial", NANOS);
             Stream.of(KeyringStep.values()).forEach(step -> signals.keysChanged(step, "", NANOS));
             signals.keysChanged(KeyringStep.USE, "cut", NANOS);
         }
