@@ -55,6 +55,20 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
         return merging == null ? null : merging.parts();
     }
 
+    @Override
+    public void onSettled(long settledMillis, long retentionMillis) {
+        if (merging != null) {
+            merging.onSettled(settledMillis, retentionMillis);
+        }
+    }
+
+    @Override
+    public void leave() {
+        if (merging != null) {
+            merging.leave();
+        }
+    }
+
     private void onPossiblePart(Entry entry) {
         if (PartKey.isPart(entry)) {
             merging().onPart(entry);

@@ -223,6 +223,13 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
         return merging == null ? null : merging.parts();
     }
 
+    @Override
+    public void onSettled(long settledMillis, long retentionMillis) {
+        if (merging != null) {
+            merging.onSettled(settledMillis, retentionMillis);
+        }
+    }
+
     private void onPossiblePart(Entry entry) {
         if (PartKey.isPart(entry)) {
             merging().onPart(entry);
@@ -456,6 +463,9 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
 
     @Override
     public void leave() {
+        if (merging != null) {
+            merging.leave();
+        }
         bridged(FlatBridge::leave);
         for (int level = groups.highest(); level >= 0; level--) {
             LocalGroup membership = groups.at(level);

@@ -1,14 +1,27 @@
 package io.murmur.hierarchical.merging;
 
+import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.merging.counter.AddOutcome;
+import io.murmur.hierarchical.merging.counter.CounterFolder;
+import io.murmur.hierarchical.merging.counter.CounterWriter;
 import io.murmur.hierarchical.merging.part.Parts;
+import io.murmur.hierarchical.merging.part.ValueKind;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.state.Entry;
+import org.jspecify.annotations.Nullable;
 
 /** The counters, sets, maps, maxima and minima at one agent. Created when the agent first meets one. */
 public final class MergingValues {
     private final AgentContext local;
     private Parts parts = Parts.NONE;
+
+    /** Null until this agent adds to a counter. */
+    private @Nullable CounterWriter counters;
+
+    /** Null until this agent has settled while there is a counter. */
+    private @Nullable CounterFolder folder;
 
     public MergingValues(AgentContext local) {
         this.local = local;
@@ -28,9 +41,51 @@ public final class MergingValues {
         return parts;
     }
 
+    /** Adds to a counter, as {@link CounterWriter#add} describes. */
+    public AddOutcome add(Agent agent, long nowNanos, String counter, long amount, @Nullable String id) {
+        local.now(nowNanos);
+        if (counters == null) {
+            counters = new CounterWriter(local, parts());
+        }
+        return counters.add(agent, parts(), counter, amount, id);
+    }
+
+    /** Writes the additions that were acknowledged from memory. A host calls this before it saves the state. */
+    public void flush(Agent agent, long nowNanos) {
+        local.now(nowNanos);
+        if (counters != null) {
+            counters.flush(agent);
+        }
+    }
+
+    /** Writes the additions that were acknowledged from memory, because the agent is leaving. */
+    public void leave() {
+        if (counters != null) {
+            counters.flush();
+        }
+    }
+
+    /** Folds counters when it is this agent's turn. See {@link Extension#onSettled}. */
+    public void onSettled(long settledMillis, long retentionMillis) {
+        if (folder == null && parts().count(ValueKind.COUNTER) > 0) {
+            folder = new CounterFolder(local);
+        }
+        if (folder != null && folder.isDue(retentionMillis)) {
+            folder.fold(parts(), settledMillis, retentionMillis);
+        }
+    }
+
     /** Handles an entry with the key of a part, which was written, received, or restored at the start. */
-    public void onPart(Entry entry) {}
+    public void onPart(Entry entry) {
+        if (counters != null) {
+            counters.onPart(entry);
+        }
+    }
 
     /** Handles a timer of kind {@link TimerKinds#MERGING} or {@link TimerKinds#COUNTERS}. */
-    public void fire(long token) {}
+    public void fire(long token) {
+        if (Timer.kind(token) == TimerKinds.COUNTERS && counters != null) {
+            counters.fire();
+        }
+    }
 }

@@ -154,6 +154,14 @@ public final class Agent {
         return claimed;
     }
 
+    /** Runs the actions that the extension has queued outside its own inputs. */
+    public void runPending() {
+        if (local.hasPending()) {
+            settle();
+            followUp();
+        }
+    }
+
     /** Returns whether this agent is waiting for a group and the datagram is a join response. */
     private boolean isJoinResponse(DatagramReader datagram) {
         return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && listsMembers(datagram);
@@ -206,6 +214,7 @@ public final class Agent {
             case Timer.ROUND -> {
                 writes.adoptAbandoned();
                 gossip.round(turn);
+                runPending();
             }
             case Timer.PROBE -> membership.prober().onInterval(turn);
             case Timer.PROBE_TIMEOUT -> membership.onProbeTimeout(turn);
@@ -380,6 +389,7 @@ public final class Agent {
         }
         membership.leave();
         extension.leave();
+        runPending();
         local.schedule(settings.leaveNanos(), Timer.token(Timer.LEAVE, 1));
         followUp();
     }
@@ -411,6 +421,10 @@ public final class Agent {
 
     public long id() {
         return local.id();
+    }
+
+    public Settings settings() {
+        return settings;
     }
 
     public Lifecycle lifecycle() {

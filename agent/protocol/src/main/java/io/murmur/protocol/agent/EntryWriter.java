@@ -14,6 +14,7 @@ import io.murmur.protocol.host.PendingActions;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
@@ -60,8 +61,14 @@ final class EntryWriter {
     void write(PendingActions.Write pending) {
         byte[] key = pending.key().toArray();
         Bytes value = pending.value();
-        Outcome _ =
-                value == null ? delete(key, pending.scope(), null) : put(key, value.toArray(), pending.scope(), null);
+        if (value == null) {
+            Outcome _ = delete(key, pending.scope(), null);
+        } else if (pending.acknowledged()) {
+            Hasher hasher = local.tools().hasher();
+            Outcome _ = admitted(pending.scope(), null, origin -> Entry.put(origin, key, value.toArray(), hasher));
+        } else {
+            Outcome _ = put(key, value.toArray(), pending.scope(), null);
+        }
     }
 
     Outcome put(byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
@@ -117,9 +124,10 @@ final class EntryWriter {
 
     private Outcome write(byte[] key, Scope scope, @Nullable CreationContext context, Function<Origin, Entry> entry) {
         WriteRejection rejection = rejection(key.length, scope);
-        if (rejection != null) {
-            return rejected(rejection);
-        }
+        return rejection == null ? admitted(scope, context, entry) : rejected(rejection);
+    }
+
+    private Outcome admitted(Scope scope, @Nullable CreationContext context, Function<Origin, Entry> entry) {
         Entry unsealed = entry.apply(new Origin(local.clock().tick(local.wallNanos()), local.id(), scope));
         if (!unsealed.isAuthorised()) {
             return rejected(WriteRejection.KEY_OWNER);

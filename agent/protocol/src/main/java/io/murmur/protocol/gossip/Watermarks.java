@@ -212,6 +212,10 @@ final class Watermarks implements KeyExpirer.Completeness {
         } else if (outageMillis != NO_OUTAGE && isComplete()) {
             outageMillis = NO_OUTAGE;
         }
+        if (settled() && confirmed() == Version.NEVER) {
+            long retention = settings.tombstoneNanos();
+            extension.onSettled(Version.millis(stepBefore(local.wallNanos() - retention)), retention / NANOS_PER_MILLI);
+        }
         State state = local.state();
         State collected = state.tombstones() == 0 ? state : collected();
         if (collected.tombstones() < state.tombstones()) {

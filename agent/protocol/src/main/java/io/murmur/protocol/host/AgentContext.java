@@ -209,7 +209,17 @@ public final class AgentContext {
 
     /** Queues a write in any scope. */
     public void write(Bytes key, @Nullable Bytes value, Scope scope) {
-        pending().entries().add(new PendingActions.Write(key, value, scope));
+        pending().entries().add(new PendingActions.Write(key, value, scope, false));
+    }
+
+    /** Queues a swarm-scoped write that has already been acknowledged. It runs even if the agent is busy or leaving. */
+    public void writeAcknowledged(Bytes key, Bytes value) {
+        pending().entries().add(new PendingActions.Write(key, value, Scope.SWARM, true));
+    }
+
+    /** Returns whether any claim or write is queued. */
+    public boolean hasPending() {
+        return pending != null;
     }
 
     public State state() {

@@ -106,6 +106,14 @@ public interface Extension {
         return true;
     }
 
+    /**
+     * Called in every gossip round in which the agent may collect tombstones, and so has every write up to some time.
+     *
+     * @param settledMillis that time, in Unix milliseconds; it advances in steps of an eighth of the retention
+     * @param retentionMillis the tombstone retention period
+     */
+    default void onSettled(long settledMillis, long retentionMillis) {}
+
     /** Returns whether the agent follows another group's higher watermark as it would that of its own. */
     default boolean followsWatermarkOf(long group) {
         return false;

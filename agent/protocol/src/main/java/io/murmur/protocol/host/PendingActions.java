@@ -16,8 +16,9 @@ public final class PendingActions {
      * A write by this agent.
      *
      * @param value null to delete the key
+     * @param acknowledged whether the application already relies on it, so that a busy or leaving agent must write it
      */
-    public record Write(Bytes key, @Nullable Bytes value, Scope scope) {}
+    public record Write(Bytes key, @Nullable Bytes value, Scope scope, boolean acknowledged) {}
 
     public List<Member> claims() {
         return claims;

@@ -114,6 +114,11 @@ public final class Parts {
         return ByteTree.size(elementsOf(kind, name));
     }
 
+    /** Returns an object that stays the same until a part of a value changes, or null if the value has no part. */
+    public @Nullable Object revision(ValueKind kind, String name) {
+        return elementsOf(kind, name);
+    }
+
     /** Returns all parts of a value, in the order of their elements. */
     public List<Part> all(ValueKind kind, String name) {
         return page(kind, name, null, Integer.MAX_VALUE).stream()

@@ -1,0 +1,206 @@
+package io.murmur.hierarchical.merging.counter;
+
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.murmur.hierarchical.merging.part.Part;
+import io.murmur.hierarchical.merging.part.PartKey;
+import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Swarm;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CounterWriterTest {
+    private final CountingSwarm counting = new CountingSwarm(3, 1);
+    private final Swarm swarm = counting.swarm;
+
+    private static Total total(long additions, long sum) {
+        return new Total(additions, BigInteger.valueOf(sum));
+    }
+
+    @Test
+    void aBurstIsAcknowledgedAtOnceAndWrittenTwice() {
+        Set<Long> versions = new HashSet<>();
+        for (int i = 1; i <= 1_000; i++) {
+            assertThat(counting.add(0, 2)).isEqualTo(new AddOutcome.Added(total(i, 2L * i)));
+            versions.add(swarm.agent(0).lastVersion());
+        }
+        assertThat(versions).hasSize(1);
+        swarm.run(2 * SECOND);
+        counting.assertValue(2_000);
+    }
+
+    @Test
+    void aBusyAgentStillWritesWhatItHasAcknowledgedButAcceptsNoMore() {
+        counting.add(0, 1);
+        counting.add(0, 1);
+        for (int i = 0; swarm.agent(0).ready(); i++) {
+            swarm.put(0, "key" + i, "value");
+        }
+        assertThat(counting.add(0, 1)).isEqualTo(new AddOutcome.Rejected(WriteRejection.BUSY));
+        counting.save(0);
+        assertThat(CountingSwarm.jobs(swarm.agent(0)).total()).isEqualTo(total(2, 2));
+    }
+
+    @Test
+    void aLeavingAgentWritesWhatItHasAcknowledgedButAcceptsNoMore() {
+        counting.add(0, 1);
+        counting.add(0, 1);
+        swarm.act(0, agent -> agent.leave(swarm.nowNanos()));
+        assertThat(CountingSwarm.jobs(swarm.agent(0)).total()).isEqualTo(total(2, 2));
+        assertThat(counting.add(0, 1)).isEqualTo(new AddOutcome.Rejected(WriteRejection.LEAVING));
+        swarm.run(5 * SECOND);
+        counting.assertValue(2);
+    }
+
+    @Test
+    void unwrittenAdditionsSurviveTheEndOfAPeriod() {
+        swarm.run(CountingSwarm.RETENTION - swarm.nowNanos() % CountingSwarm.RETENTION - 2 * Swarm.MILLI);
+        counting.add(0, 1);
+        counting.add(0, 10);
+        swarm.run(5 * Swarm.MILLI);
+        assertThat(counting.add(0, 100)).isEqualTo(new AddOutcome.Added(total(3, 111)));
+        swarm.run(2 * SECOND);
+        counting.assertValue(111);
+        assertThat(CountingSwarm.jobs(swarm.agent(1)).parts()).hasSize(2);
+    }
+
+    @Test
+    void aRestoredBackupLowersNoShare() {
+        counting.add(0, 1);
+        State backup = counting.save(0);
+        counting.add(0, 10);
+        swarm.run(2 * SECOND);
+        counting.restart(0, 1, backup, 1);
+        counting.add(0, 100);
+        swarm.run(10 * SECOND);
+        counting.assertValue(111);
+    }
+
+    @Test
+    void anIdCountsOnceForEachCounterEvenAfterACrash() {
+        for (int i = 0; i < 100; i++) {
+            counting.add(0, "jobs", 1, "j" + i);
+        }
+        assertThat(counting.add(0, "jobs", 1, "j0")).isEqualTo(new AddOutcome.Repeated(total(100, 100)));
+        assertThat(counting.add(0, "jobs", 2, "j0")).isEqualTo(new AddOutcome.IdReused(1));
+        assertThat(counting.add(0, "other", 1, "j0")).isEqualTo(new AddOutcome.Added(total(1, 1)));
+        State saved = counting.save(0);
+        counting.add(0, "jobs", 1, "lost");
+        counting.restart(0, 1, saved, 1);
+        assertThat(counting.add(0, "jobs", 1, "j99")).isInstanceOf(AddOutcome.Repeated.class);
+        assertThat(counting.add(0, "jobs", 1, "lost")).isInstanceOf(AddOutcome.Added.class);
+        swarm.run(10 * SECOND);
+        counting.assertValue(101);
+    }
+
+    @Test
+    void anIdThatWasGossipedButNotSavedReturnsWithItsShare() {
+        counting.add(0, "jobs", 1, "j1");
+        swarm.run(2 * SECOND);
+        counting.restart(0, 1, swarm.emptyState(), 1);
+        counting.add(0, 10);
+        swarm.run(10 * SECOND);
+        assertThat(counting.add(0, "jobs", 1, "j1")).isEqualTo(new AddOutcome.Repeated(total(2, 11)));
+    }
+
+    @Test
+    void onlyTheLatestIdsAreRemembered() {
+        for (int i = 0; i <= Receipts.CAPACITY; i++) {
+            counting.add(0, "jobs", 1, "j" + i);
+        }
+        assertThat(counting.add(0, "jobs", 1, "j1")).isInstanceOf(AddOutcome.Repeated.class);
+        assertThat(counting.add(0, "jobs", 1, "j0")).isInstanceOf(AddOutcome.Added.class);
+    }
+
+    @Test
+    void overflowIsRefusedAndConcurrentOverflowStaysExact() {
+        AddOutcome refused = new AddOutcome.Exceeded(AddOutcome.Limit.RANGE);
+        counting.add(0, Long.MAX_VALUE);
+        assertThat(counting.add(0, 1)).isEqualTo(refused);
+        counting.add(1, Long.MAX_VALUE);
+        counting.add(2, "debt", Long.MIN_VALUE, null);
+        assertThat(counting.add(2, "debt", -1, null)).isEqualTo(refused);
+        swarm.run(2 * SECOND);
+        assertThat(counting.values())
+                .containsExactly(BigInteger.valueOf(Long.MAX_VALUE).shiftLeft(1));
+        assertThat(counting.add(2, 1)).isEqualTo(refused);
+        counting.add(2, -1);
+        counting.add(2, Long.MIN_VALUE);
+        swarm.run(2 * SECOND);
+        counting.assertValue(Long.MAX_VALUE - 2);
+    }
+
+    @Test
+    void aNameOfAnotherKindAndOneCounterTooManyAreRefused() {
+        CountingSwarm alone = new CountingSwarm(1, 1);
+        byte[] maximum = Part.key(ValueKind.MAXIMUM, "seen", 7).toArray();
+        alone.swarm.act(0, agent -> agent.put(alone.swarm.nowNanos(), maximum, new byte[0], Scope.SWARM));
+        for (int i = 0; i < CounterWriter.COUNTERS_MAX; i++) {
+            alone.add(0, "c" + i, 1, null);
+        }
+        State before = alone.save(0);
+        assertThat(alone.add(0, "seen", 1, null)).isEqualTo(new AddOutcome.WrongKind(ValueKind.MAXIMUM));
+        assertThat(alone.add(0, 1)).isEqualTo(new AddOutcome.Exceeded(AddOutcome.Limit.COUNTERS));
+        assertThat(alone.save(0)).isEqualTo(before);
+        assertThat(alone.add(0, "c0", 1, null)).isEqualTo(new AddOutcome.Added(total(2, 2)));
+    }
+
+    @Test
+    void aPeriodWithTooManySharesTakesNoNewWriterButTheNextDoes() {
+        CountingSwarm alone = new CountingSwarm(1, 1);
+        long period = CountingSwarm.RETENTION / Swarm.MILLI;
+        long end = (alone.swarm.nowNanos() / Swarm.MILLI / period + 1) * period;
+        List<Entry> shares = new ArrayList<>();
+        Hasher hasher = new Hasher();
+        for (int writer = 0; writer < CounterWriter.SHARES_MAX; writer++) {
+            Share share = new Share(end, writer, 0, total(1, 1), List.of());
+            shares.add(Entry.put(new Origin(1, writer, Scope.SWARM), share.key("jobs"), share.value(), hasher));
+        }
+        alone.restart(0, 1, alone.swarm.emptyState().apply(shares));
+        assertThat(alone.add(0, 1)).isEqualTo(new AddOutcome.Exceeded(AddOutcome.Limit.SHARES));
+        alone.swarm.run(CountingSwarm.RETENTION);
+        assertThat(alone.add(0, 1)).isInstanceOf(AddOutcome.Added.class);
+    }
+
+    @Test
+    void malformedPartsAreIgnored() {
+        counting.add(0, 5);
+        Share share = new Share(Long.MAX_VALUE, 1, 1, total(1, 1), List.of());
+        byte[] value = share.value();
+        swarm.act(1, agent -> {
+            long now = swarm.nowNanos();
+            agent.put(now, share.key("jobs"), Arrays.copyOf(value, value.length - 1), Scope.SWARM);
+            agent.put(now, new Base(Long.MAX_VALUE, total(9, 9)).key("jobs"), new byte[0], Scope.SWARM);
+            agent.put(now, new Base(1, total(-1, 9)).key("jobs"), new byte[0], Scope.SWARM);
+            agent.put(now, PartKey.of(ValueKind.COUNTER, "jobs", new byte[0]), value, Scope.SWARM);
+        });
+        swarm.run(2 * SECOND);
+        counting.assertValue(5);
+    }
+
+    @Test
+    void theFormatIsStable() {
+        HexFormat hex = HexFormat.of();
+        Share share = new Share(0x10, 0x20, 0x30, total(2, -3), List.of(new Receipt(0x40, -5)));
+        assertThat(hex.formatHex(share.key("a")))
+                .isEqualTo("00036d75726d75722f010161" + "01" + "0000000000000010" + "0000000000000020"
+                        + "0000000000000030");
+        String total = "0000000000000002" + "fffffffffffffffffffffffffffffffd";
+        assertThat(hex.formatHex(share.value())).isEqualTo(total + "01" + "0000000000000040" + "fffffffffffffffb");
+        assertThat(hex.formatHex(Base.NONE.plus(share).key("a")))
+                .isEqualTo("00036d75726d75722f010161" + "02" + "0000000000000010" + total);
+    }
+}
