@@ -2,7 +2,10 @@ package io.murmur.hierarchical.merging.counter;
 
 import static io.murmur.hierarchical.merging.counter.CountingSwarm.RETENTION;
 import static io.murmur.protocol.testing.Swarm.SECOND;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.protocol.agent.Settings;
@@ -31,11 +34,11 @@ class CounterFolderTest {
             for (int index = 0; index < seen.length; index++) {
                 long value =
                         CountingSwarm.jobs(swarm.agent(index)).total().sum().longValueExact();
-                assertThat(value).isBetween(seen[index], step + 1L);
+                assertTrue(value >= seen[index] && value <= step + 1, value + " after " + seen[index]);
                 seen[index] = value;
             }
         }
-        assertThat(CountingSwarm.jobs(swarm.agent(0)).base()).isNotEqualTo(Base.NONE);
+        assertNotEquals(Base.NONE, CountingSwarm.jobs(swarm.agent(0)).base());
         swarm.network().heal();
         counting.assertFoldedTo(4_000);
     }
@@ -88,7 +91,7 @@ class CounterFolderTest {
         swarm.clock(0, 100 * RETENTION);
         swarm.clock(1, -100 * RETENTION);
         for (int i = 0; i < 200; i++) {
-            assertThat(counting.add(i % 4, 1)).isInstanceOf(AddOutcome.Added.class);
+            assertInstanceOf(AddOutcome.Added.class, counting.add(i % 4, 1));
             swarm.run(SECOND);
         }
         counting.assertFoldedTo(200);
@@ -117,9 +120,9 @@ class CounterFolderTest {
         List<Entry> both = new ArrayList<>();
         forgetful.swarm.agent(0).state().trie().forEach(both::add);
         forgetful.swarm.agent(3).state().trie().forEach(both::add);
-        assertThat(both).hasSize(2);
+        assertEquals(2, both.size());
         Parts merged = Parts.NONE.after(swarm.emptyState().apply(both));
-        assertThat(Counter.read(merged, "jobs").total()).isEqualTo(new Total(2, BigInteger.TWO));
+        assertEquals(new Total(2, BigInteger.TWO), Counter.read(merged, "jobs").total());
     }
 
     @Test
@@ -148,7 +151,7 @@ class CounterFolderTest {
             swarm.crash(writer);
             entriesMax = Math.max(entriesMax, swarm.agent(0).state().size());
         }
-        assertThat(entriesMax).isLessThan(100);
+        assertTrue(entriesMax < 100, entriesMax + " entries");
         counting.assertFoldedTo(writers * (writers - 1L) / 2);
     }
 }

@@ -1,7 +1,8 @@
 package io.murmur.hierarchical.merging.counter;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.PartKey;
@@ -34,10 +35,10 @@ class CounterWriterTest {
     void aBurstIsAcknowledgedAtOnceAndWrittenTwice() {
         Set<Long> versions = new HashSet<>();
         for (int i = 1; i <= 1_000; i++) {
-            assertThat(counting.add(0, 2)).isEqualTo(new AddOutcome.Added(total(i, 2L * i)));
+            assertEquals(new AddOutcome.Added(total(i, 2L * i)), counting.add(0, 2));
             versions.add(swarm.agent(0).lastVersion());
         }
-        assertThat(versions).hasSize(1);
+        assertEquals(1, versions.size());
         swarm.run(2 * SECOND);
         counting.assertValue(2_000);
     }
@@ -49,9 +50,9 @@ class CounterWriterTest {
         for (int i = 0; swarm.agent(0).ready(); i++) {
             swarm.put(0, "key" + i, "value");
         }
-        assertThat(counting.add(0, 1)).isEqualTo(new AddOutcome.Rejected(WriteRejection.BUSY));
+        assertEquals(new AddOutcome.Rejected(WriteRejection.BUSY), counting.add(0, 1));
         counting.save(0);
-        assertThat(CountingSwarm.jobs(swarm.agent(0)).total()).isEqualTo(total(2, 2));
+        assertEquals(total(2, 2), CountingSwarm.jobs(swarm.agent(0)).total());
     }
 
     @Test
@@ -59,8 +60,8 @@ class CounterWriterTest {
         counting.add(0, 1);
         counting.add(0, 1);
         swarm.act(0, agent -> agent.leave(swarm.nowNanos()));
-        assertThat(CountingSwarm.jobs(swarm.agent(0)).total()).isEqualTo(total(2, 2));
-        assertThat(counting.add(0, 1)).isEqualTo(new AddOutcome.Rejected(WriteRejection.LEAVING));
+        assertEquals(total(2, 2), CountingSwarm.jobs(swarm.agent(0)).total());
+        assertEquals(new AddOutcome.Rejected(WriteRejection.LEAVING), counting.add(0, 1));
         swarm.run(5 * SECOND);
         counting.assertValue(2);
     }
@@ -71,10 +72,10 @@ class CounterWriterTest {
         counting.add(0, 1);
         counting.add(0, 10);
         swarm.run(5 * Swarm.MILLI);
-        assertThat(counting.add(0, 100)).isEqualTo(new AddOutcome.Added(total(3, 111)));
+        assertEquals(new AddOutcome.Added(total(3, 111)), counting.add(0, 100));
         swarm.run(2 * SECOND);
         counting.assertValue(111);
-        assertThat(CountingSwarm.jobs(swarm.agent(1)).parts()).hasSize(2);
+        assertEquals(2, CountingSwarm.jobs(swarm.agent(1)).parts().size());
     }
 
     @Test
@@ -94,14 +95,14 @@ class CounterWriterTest {
         for (int i = 0; i < 100; i++) {
             counting.add(0, "jobs", 1, "j" + i);
         }
-        assertThat(counting.add(0, "jobs", 1, "j0")).isEqualTo(new AddOutcome.Repeated(total(100, 100)));
-        assertThat(counting.add(0, "jobs", 2, "j0")).isEqualTo(new AddOutcome.IdReused(1));
-        assertThat(counting.add(0, "other", 1, "j0")).isEqualTo(new AddOutcome.Added(total(1, 1)));
+        assertEquals(new AddOutcome.Repeated(total(100, 100)), counting.add(0, "jobs", 1, "j0"));
+        assertEquals(new AddOutcome.IdReused(1), counting.add(0, "jobs", 2, "j0"));
+        assertEquals(new AddOutcome.Added(total(1, 1)), counting.add(0, "other", 1, "j0"));
         State saved = counting.save(0);
         counting.add(0, "jobs", 1, "lost");
         counting.restart(0, 1, saved, 1);
-        assertThat(counting.add(0, "jobs", 1, "j99")).isInstanceOf(AddOutcome.Repeated.class);
-        assertThat(counting.add(0, "jobs", 1, "lost")).isInstanceOf(AddOutcome.Added.class);
+        assertInstanceOf(AddOutcome.Repeated.class, counting.add(0, "jobs", 1, "j99"));
+        assertInstanceOf(AddOutcome.Added.class, counting.add(0, "jobs", 1, "lost"));
         swarm.run(10 * SECOND);
         counting.assertValue(101);
     }
@@ -113,7 +114,7 @@ class CounterWriterTest {
         counting.restart(0, 1, swarm.emptyState(), 1);
         counting.add(0, 10);
         swarm.run(10 * SECOND);
-        assertThat(counting.add(0, "jobs", 1, "j1")).isEqualTo(new AddOutcome.Repeated(total(2, 11)));
+        assertEquals(new AddOutcome.Repeated(total(2, 11)), counting.add(0, "jobs", 1, "j1"));
     }
 
     @Test
@@ -121,22 +122,21 @@ class CounterWriterTest {
         for (int i = 0; i <= Receipts.CAPACITY; i++) {
             counting.add(0, "jobs", 1, "j" + i);
         }
-        assertThat(counting.add(0, "jobs", 1, "j1")).isInstanceOf(AddOutcome.Repeated.class);
-        assertThat(counting.add(0, "jobs", 1, "j0")).isInstanceOf(AddOutcome.Added.class);
+        assertInstanceOf(AddOutcome.Repeated.class, counting.add(0, "jobs", 1, "j1"));
+        assertInstanceOf(AddOutcome.Added.class, counting.add(0, "jobs", 1, "j0"));
     }
 
     @Test
     void overflowIsRefusedAndConcurrentOverflowStaysExact() {
         AddOutcome refused = new AddOutcome.Exceeded(AddOutcome.Limit.RANGE);
         counting.add(0, Long.MAX_VALUE);
-        assertThat(counting.add(0, 1)).isEqualTo(refused);
+        assertEquals(refused, counting.add(0, 1));
         counting.add(1, Long.MAX_VALUE);
         counting.add(2, "debt", Long.MIN_VALUE, null);
-        assertThat(counting.add(2, "debt", -1, null)).isEqualTo(refused);
+        assertEquals(refused, counting.add(2, "debt", -1, null));
         swarm.run(2 * SECOND);
-        assertThat(counting.values())
-                .containsExactly(BigInteger.valueOf(Long.MAX_VALUE).shiftLeft(1));
-        assertThat(counting.add(2, 1)).isEqualTo(refused);
+        assertEquals(List.of(BigInteger.valueOf(Long.MAX_VALUE).shiftLeft(1)), counting.values());
+        assertEquals(refused, counting.add(2, 1));
         counting.add(2, -1);
         counting.add(2, Long.MIN_VALUE);
         swarm.run(2 * SECOND);
@@ -152,10 +152,10 @@ class CounterWriterTest {
             alone.add(0, "c" + i, 1, null);
         }
         State before = alone.save(0);
-        assertThat(alone.add(0, "seen", 1, null)).isEqualTo(new AddOutcome.WrongKind(ValueKind.MAXIMUM));
-        assertThat(alone.add(0, 1)).isEqualTo(new AddOutcome.Exceeded(AddOutcome.Limit.COUNTERS));
-        assertThat(alone.save(0)).isEqualTo(before);
-        assertThat(alone.add(0, "c0", 1, null)).isEqualTo(new AddOutcome.Added(total(2, 2)));
+        assertEquals(new AddOutcome.WrongKind(ValueKind.MAXIMUM), alone.add(0, "seen", 1, null));
+        assertEquals(new AddOutcome.Exceeded(AddOutcome.Limit.COUNTERS), alone.add(0, 1));
+        assertEquals(before, alone.save(0));
+        assertEquals(new AddOutcome.Added(total(2, 2)), alone.add(0, "c0", 1, null));
     }
 
     @Test
@@ -170,9 +170,9 @@ class CounterWriterTest {
             shares.add(Entry.put(new Origin(1, writer, Scope.SWARM), share.key("jobs"), share.value(), hasher));
         }
         alone.restart(0, 1, alone.swarm.emptyState().apply(shares));
-        assertThat(alone.add(0, 1)).isEqualTo(new AddOutcome.Exceeded(AddOutcome.Limit.SHARES));
+        assertEquals(new AddOutcome.Exceeded(AddOutcome.Limit.SHARES), alone.add(0, 1));
         alone.swarm.run(CountingSwarm.RETENTION);
-        assertThat(alone.add(0, 1)).isInstanceOf(AddOutcome.Added.class);
+        assertInstanceOf(AddOutcome.Added.class, alone.add(0, 1));
     }
 
     @Test
@@ -195,12 +195,13 @@ class CounterWriterTest {
     void theFormatIsStable() {
         HexFormat hex = HexFormat.of();
         Share share = new Share(0x10, 0x20, 0x30, total(2, -3), List.of(new Receipt(0x40, -5)));
-        assertThat(hex.formatHex(share.key("a")))
-                .isEqualTo("00036d75726d75722f010161" + "01" + "0000000000000010" + "0000000000000020"
-                        + "0000000000000030");
+        assertEquals(
+                "00036d75726d75722f010161" + "01" + "0000000000000010" + "0000000000000020" + "0000000000000030",
+                hex.formatHex(share.key("a")));
         String total = "0000000000000002" + "fffffffffffffffffffffffffffffffd";
-        assertThat(hex.formatHex(share.value())).isEqualTo(total + "01" + "0000000000000040" + "fffffffffffffffb");
-        assertThat(hex.formatHex(Base.NONE.plus(share).key("a")))
-                .isEqualTo("00036d75726d75722f010161" + "02" + "0000000000000010" + total);
+        assertEquals(total + "01" + "0000000000000040" + "fffffffffffffffb", hex.formatHex(share.value()));
+        assertEquals(
+                "00036d75726d75722f010161" + "02" + "0000000000000010" + total,
+                hex.formatHex(Base.NONE.plus(share).key("a")));
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.merging.counter;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.group.FormationSettings;
@@ -70,14 +70,13 @@ final class CountingSwarm {
     }
 
     void assertValue(long expected) {
-        assertThat(values()).containsExactly(BigInteger.valueOf(expected));
+        assertEquals(List.of(BigInteger.valueOf(expected)), values());
     }
 
     /** Runs until all shares are folded and their tombstones collected. */
     void assertFoldedTo(long expected) {
         swarm.run(6 * RETENTION);
         assertValue(expected);
-        assertThat(swarm.running())
-                .allSatisfy(agent -> assertThat(agent.state().size()).isEqualTo(1));
+        swarm.running().forEach(agent -> assertEquals(1, agent.state().size()));
     }
 }
