@@ -7,6 +7,7 @@ import io.murmur.config.text.ConfigProblem;
 import io.murmur.config.text.Yaml;
 import io.murmur.config.text.Yaml.Field;
 import io.murmur.config.text.Yaml.Mapping;
+import io.murmur.config.text.Yaml.Mark;
 import io.murmur.config.text.Yaml.Null;
 import io.murmur.config.text.Yaml.Scalar;
 import io.murmur.config.text.Yaml.Sequence;
@@ -17,6 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binds YAML to records: the keys of a mapping are the components of a record, and a missing key keeps its default.
@@ -24,44 +27,100 @@ import java.util.TreeMap;
  */
 final class Binder {
     private final List<ConfigProblem> problems = new ArrayList<>();
+    private final Function<String, @Nullable Setting> overrides;
+
+    Binder() {
+        this(_ -> null);
+    }
+
+    /** Creates a binder with overrides: the variable or option, if any, that sets the value at a path. */
+    Binder(Function<String, @Nullable Setting> overrides) {
+        this.overrides = overrides;
+    }
 
     List<ConfigProblem> problems() {
         return problems;
     }
 
-    /** Returns the defaults, overridden by the document's values. */
+    /** Returns the defaults, overridden by the document's values and then by the overrides. */
     <R extends Record> R bind(R defaults, Yaml document, String path) {
         if (!(document instanceof Mapping mapping)) {
             return reject(defaults, document.at(), path, "expected keys and values");
         }
         RecordComponent[] components = defaults.getClass().getRecordComponents();
         rejectUnknown(components, mapping.fields(), path);
+        Object[] written = new Object[components.length];
         Object[] values = new Object[components.length];
+        Mark overridden = mapping.at();
         int before = problems.size();
         for (int i = 0; i < components.length; i++) {
-            Object fallback = Records.get(components[i], defaults);
-            String name = components[i].getName();
-            Field field = mapping.fields().get(name);
-            values[i] = field == null || field.value() instanceof Null
-                    ? fallback
-                    : value(components[i].getType(), fallback, field.value(), childPath(path, name));
+            String child = childPath(path, components[i].getName());
+            written[i] = component(components[i], defaults, mapping, child);
+            Setting given = isSection(written[i]) ? null : overrides.apply(child);
+            if (given == null) {
+                values[i] = written[i];
+            } else {
+                overridden = new Mark(given.source(), 0, 0);
+                values[i] = override(components[i].getType(), written[i], new Scalar(given.text(), overridden), child);
+            }
         }
-        return problems.size() > before ? defaults : construct(defaults, values, mapping.at(), path);
-    }
-
-    private <R extends Record> R construct(R defaults, Object[] values, Yaml.Mark at, String path) {
+        if (problems.size() > before) {
+            return defaults;
+        }
+        // Validated only now, because a setting in the file may need one that a variable gives.
         try {
             return Records.with(defaults, values);
         } catch (InvocationTargetException e) {
-            String message = e.getCause() instanceof IllegalArgumentException illegal ? illegal.getMessage() : null;
-            return reject(defaults, at, path, message == null ? "invalid: " + e.getCause() : message);
+            String message = describe(e);
+            return reject(
+                    defaults, message.equals(problem(defaults, written)) ? mapping.at() : overridden, path, message);
         }
     }
 
-    private Object value(Class<?> type, Object fallback, Yaml found, String path) {
-        if (fallback instanceof Record section && !Scalars.known(type)) {
-            return bind(section, found, path);
+    private static String problem(Record defaults, Object[] values) {
+        try {
+            Records.with(defaults, values);
+            return "";
+        } catch (InvocationTargetException e) {
+            return describe(e);
         }
+    }
+
+    private static String describe(InvocationTargetException e) {
+        String message = e.getCause() instanceof IllegalArgumentException illegal ? illegal.getMessage() : null;
+        return message == null ? "invalid: " + e.getCause() : message;
+    }
+
+    private static boolean isSection(Object value) {
+        return value instanceof Record && !Scalars.known(value.getClass());
+    }
+
+    private Object component(RecordComponent component, Record defaults, Mapping mapping, String path) {
+        Object fallback = Records.get(component, defaults);
+        Field field = mapping.fields().get(component.getName());
+        Yaml found = field == null || field.value() instanceof Null ? null : field.value();
+        if (isSection(fallback)) {
+            return bind((Record) fallback, found == null ? new Mapping(Map.of(), mapping.at()) : found, path);
+        }
+        return found == null ? fallback : value(component.getType(), fallback, found, path);
+    }
+
+    /** Parses the text of a variable or an option, in which commas separate the items of a list. */
+    private Object override(Class<?> type, Object fallback, Scalar given, String path) {
+        if (type != List.class) {
+            return scalar(type, fallback, given, path);
+        }
+        if (RecordLists.item(path) != null) {
+            return reject(fallback, given.at(), path, "this list can only be set in a file");
+        }
+        Class<?> item = path.equals("agent.join") ? HostPort.class : String.class;
+        return Arrays.stream(given.text().split(",", -1))
+                .filter(part -> !part.isBlank())
+                .map(part -> scalar(item, part, new Scalar(part.strip(), given.at()), path))
+                .toList();
+    }
+
+    private Object value(Class<?> type, Object fallback, Yaml found, String path) {
         if (type == List.class) {
             return list(found, path);
         }
@@ -91,7 +150,7 @@ final class Binder {
     }
 
     /** Parses a scalar as the type of a component. Records a problem and returns {@code fallback} if it is invalid. */
-    Object scalar(Class<?> type, Object fallback, Scalar scalar, String path) {
+    private Object scalar(Class<?> type, Object fallback, Scalar scalar, String path) {
         try {
             return Scalars.parse(type, scalar.text());
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -142,7 +201,7 @@ final class Binder {
         });
     }
 
-    <T> T reject(T fallback, Yaml.Mark at, String path, String message) {
+    private <T> T reject(T fallback, Mark at, String path, String message) {
         problems.add(new ConfigProblem(at, path, message));
         return fallback;
     }

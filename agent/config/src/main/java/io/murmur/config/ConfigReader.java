@@ -8,17 +8,13 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.LookalikeSpaces;
 import io.murmur.config.text.TextFile;
 import io.murmur.config.text.Yaml;
-import io.murmur.config.text.Yaml.Mark;
-import io.murmur.config.text.Yaml.Scalar;
 import io.murmur.config.text.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +40,6 @@ public final class ConfigReader {
     private static final Pattern SERVICE = Pattern.compile(
             "MURMUR_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
-    private final Binder binder = new Binder();
     private final Map<String, Setting> options;
     private final Map<String, String> environment;
 
@@ -93,7 +88,8 @@ public final class ConfigReader {
     }
 
     private Config bind(Yaml document) throws ConfigException {
-        Config config = override(binder.bind(Config.DEFAULT, document, ""), "");
+        Binder binder = new Binder(this::findOverride);
+        Config config = binder.bind(Config.DEFAULT, document, "");
         if (!binder.problems().isEmpty()) {
             throw new ConfigException(binder.problems());
         }
@@ -146,50 +142,9 @@ public final class ConfigReader {
         }
     }
 
-    private <R extends Record> R override(R record, String path) {
-        RecordComponent[] components = record.getClass().getRecordComponents();
-        Object[] values = new Object[components.length];
-        String last = "";
-        for (int i = 0; i < components.length; i++) {
-            Object value = Records.get(components[i], record);
-            String child = childPath(path, components[i].getName());
-            Setting given = findOverride(child);
-            if (value instanceof Record section && !Scalars.known(components[i].getType())) {
-                values[i] = override(section, child);
-            } else {
-                values[i] = given == null ? value : parse(components[i].getType(), value, given, child);
-                last = given == null ? last : given.source();
-            }
-        }
-        try {
-            return Records.with(record, values);
-        } catch (InvocationTargetException e) {
-            Throwable cause = e.getCause();
-            String message = cause == null ? "invalid" : String.valueOf(cause.getMessage());
-            return binder.reject(record, new Mark(last, 0, 0), path, message);
-        }
-    }
-
     private @Nullable Setting findOverride(String path) {
         String variable = variable(path);
         String text = environment.get(variable);
         return options.containsKey(path) ? options.get(path) : text == null ? null : new Setting(variable, text);
-    }
-
-    private Object parse(Class<?> type, Object fallback, Setting given, String path) {
-        Mark at = new Mark(given.source(), 0, 0);
-        if (type != List.class) {
-            return binder.scalar(type, fallback, new Scalar(given.text(), at), path);
-        }
-        if (RecordLists.item(path) != null) {
-            return binder.reject(fallback, at, path, "this list can only be set in a file");
-        }
-        Class<?> item = path.equals("agent.join") ? HostPort.class : String.class;
-        int before = binder.problems().size();
-        List<Object> items = Arrays.stream(given.text().split(",", -1))
-                .filter(part -> !part.isBlank())
-                .map(part -> binder.scalar(item, part, new Scalar(part.strip(), at), path))
-                .toList();
-        return binder.problems().size() > before ? fallback : items;
     }
 }

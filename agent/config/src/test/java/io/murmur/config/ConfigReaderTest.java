@@ -191,6 +191,28 @@ class ConfigReaderTest {
     }
 
     @Test
+    void aSettingInTheFileMayNeedOneThatAVariableGives() throws ConfigException {
+        Config config = ConfigReader.read(
+                "test.yaml",
+                "{store: {sync: always}, services: {metrics: true}, security: {passport: own.passport}}",
+                Map.of(
+                        "MURMUR_STORE_DATA_DIR", "data",
+                        "MURMUR_TELEMETRY_PROMETHEUS", "127.0.0.1:9464",
+                        "MURMUR_SECURITY_AUTHORITY", "authority.pub"));
+        assertEquals("data", config.store().dataDir());
+        assertTrue(config.services().metrics());
+    }
+
+    @Test
+    void anErrorInTheFileIsNotBlamedOnAVariable() {
+        ConfigException wrong = assertThrows(
+                ConfigException.class,
+                () -> ConfigReader.read(
+                        "test.yaml", "gossip: {fanout: 99}", Map.of("MURMUR_GOSSIP_NEWS_INTERVAL", "7ms")));
+        assertTrue(String.valueOf(wrong.getMessage()).startsWith("test.yaml:1:"), wrong::getMessage);
+    }
+
+    @Test
     void detectsAnUnknownVariable() {
         Map<String, String> unused = ConfigReader.unknownVariables(Map.of("MURMUR_GOSIP_FANOUT", "3", "HOME", "/"));
         assertEquals(Map.of("MURMUR_GOSIP_FANOUT", "unknown, did you mean \"MURMUR_GOSSIP_FANOUT\"?"), unused);

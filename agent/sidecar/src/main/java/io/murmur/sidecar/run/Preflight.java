@@ -74,7 +74,6 @@ public final class Preflight {
                 .forEach(handler -> checkExecutable(handler.run().getFirst()));
     }
 
-    /** Checked here, not when the file is parsed, because a flag or a variable often sets the directory. */
     private static void checkStore(Config config) {
         if (config.store().dataDir().isEmpty()) {
             rejectIf(config.ledger().enabled(), "ledger.bind needs store.dataDir: the ledger is stored there");
