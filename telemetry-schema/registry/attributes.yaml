@@ -484,6 +484,7 @@ attributes:
         - {id: best, value: best, brief: The best agents for a task., stability: development}
         - {id: tally, value: tally, brief: The number of members by status or by keys., stability: development}
         - {id: holders, value: holders, brief: The number of agents that have an entry., stability: development}
+        - {id: aggregate, value: aggregate, brief: The figures of the values that agents report under one name., stability: development}
         - {id: forget, value: forget, brief: To forget a dead member., stability: development}
         - {id: services, value: services, brief: A page of service names., stability: development}
         - {id: instances, value: instances, brief: A page of a service's instances., stability: development}

@@ -812,6 +812,8 @@ public final class MurmurAttributes {
         TALLY("tally"),
         /** The number of agents that have an entry. */
         HOLDERS("holders"),
+        /** The figures of the values that agents report under one name. */
+        AGGREGATE("aggregate"),
         /** To forget a dead member. */
         FORGET("forget"),
         /** A page of service names. */
@@ -1738,7 +1740,7 @@ public final class MurmurAttributes {
         static final Attribute EXCHANGE_OUTCOME = new Attribute(MurmurAttributes.EXCHANGE_OUTCOME, List.of("same", "different", "unanswered"), Stability.DEVELOPMENT);
         static final Attribute FACT_ACTION = new Attribute(MurmurAttributes.FACT_ACTION, List.of("dropped", "rewritten"), Stability.DEVELOPMENT);
         static final Attribute FACT_COUNT = new Attribute(MurmurAttributes.FACT_COUNT, List.of(), Stability.DEVELOPMENT);
-        static final Attribute GATHER_KIND = new Attribute(MurmurAttributes.GATHER_KIND, List.of("members", "best", "tally", "holders", "forget", "services", "instances", "other"), Stability.DEVELOPMENT);
+        static final Attribute GATHER_KIND = new Attribute(MurmurAttributes.GATHER_KIND, List.of("members", "best", "tally", "holders", "aggregate", "forget", "services", "instances", "other"), Stability.DEVELOPMENT);
         static final Attribute GATHER_OUTCOME = new Attribute(MurmurAttributes.GATHER_OUTCOME, List.of("whole", "partial", "cut_off", "throttled", "too_large"), Stability.DEVELOPMENT);
         static final Attribute GOSSIP_CONTACT_COUNT = new Attribute(MurmurAttributes.GOSSIP_CONTACT_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute GOSSIP_ENTRY_COUNT = new Attribute(MurmurAttributes.GOSSIP_ENTRY_COUNT, List.of(), Stability.DEVELOPMENT);

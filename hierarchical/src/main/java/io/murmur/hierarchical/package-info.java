@@ -17,7 +17,9 @@
  * <li>{@code reshape}: splitting and merging groups and trees.
  * <li>{@code top}: the leader of the swarm, and lost groups.
  * <li>{@code facts}: the tags, services, load and keys that agents publish.
+ * <li>{@code aggregate}: definitions, signed totals and their proofs.
  * <li>{@code gather} and its subpackage: questions to every group.
+ * <li>{@code aggregate.publish}: the results that the leader of the swarm writes.
  * <li>{@code index}: lookups of services, and the subscriptions that keep them current.
  * <li>{@code values}: large values, replicas and expiring keys across groups.
  * <li>{@code agent}: the entry point, which dispatches an agent's inputs.

@@ -34,8 +34,10 @@ class ArchitectureTest {
             "reshape",
             "top",
             "facts",
+            "aggregate",
             "gather.query",
             "gather",
+            "aggregate.publish",
             "index",
             "values",
             "agent");

@@ -1,9 +1,11 @@
 package io.murmur.telemetry;
 
+import io.murmur.hierarchical.aggregate.Definition;
 import io.murmur.hierarchical.facts.FactEvent;
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.GatherEvent;
 import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.gather.query.BestQuery;
 import io.murmur.hierarchical.gather.query.ForgetQuery;
 import io.murmur.hierarchical.gather.query.GatherQuery;
@@ -21,6 +23,7 @@ import io.murmur.hierarchical.index.LookupStatus;
 import io.murmur.hierarchical.index.LookupStatus.Freshness;
 import io.murmur.hierarchical.legacy.LegacyEvent;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.summary.Shape;
 import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.values.OwnersGone;
@@ -50,6 +53,7 @@ final class SwarmSamples {
                 new BestQuery(MemberFilter.ALL, new SelectionRequest(5, Map.of(), false, "task")),
                 new TallyQuery(MemberFilter.ALL, TallyQuery.By.STATUS),
                 new HolderQuery(EventSamples.CONTENT, 7),
+                new AggregateQuery(new Definition("disk", Shape.PLAIN, false), 0),
                 new ForgetQuery(EventSamples.PEER),
                 new ServiceQuery("", 10),
                 new InstanceQuery("web", List.of(), true, 0, "", 10),

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.bridge.FlatSide;
+import io.murmur.hierarchical.gather.query.SignedQuery;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.merging.MergingExtension;
@@ -73,6 +74,12 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
         if (PartKey.isPart(entry)) {
             merging().onPart(entry);
         }
+    }
+
+    /** Signs this agent's answer for the whole swarm, which needs no gather. */
+    public <A> A sign(long nowNanos, SignedQuery<A> query, A answer, int agents) {
+        local.now(nowNanos);
+        return query.sign(answer, agents, false, local);
     }
 
     @Override

@@ -441,6 +441,10 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
         if (values != null) {
             values.tick();
         }
+        boolean leadsSwarm = SwarmLeader.acts(local, groups);
+        if (leadsSwarm || queries != null) {
+            queries().tick(leadsSwarm);
+        }
         treeProtocol.legacy().tick();
         keeper.tick(hasLegacyMembers());
         local.limiter().reserveForElection(!groups.areLed());

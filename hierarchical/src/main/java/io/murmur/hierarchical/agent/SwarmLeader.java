@@ -28,6 +28,11 @@ public record SwarmLeader(int level, long group, long leader, SwarmTerm term, lo
         return nowNanos < actsUntilNanos;
     }
 
+    /** Returns whether the local agent may act for the swarm now. Cheap at an agent that is not in the top unit. */
+    static boolean acts(AgentContext local, LocalGroups groups) {
+        return groups.highest() >= groups.tree().top() && of(local, groups, 0).acts(local.nowNanos());
+    }
+
     static SwarmLeader of(AgentContext local, LocalGroups groups, int reach) {
         int level = groups.tree().top();
         Descriptor top = groups.tree().unit(level);

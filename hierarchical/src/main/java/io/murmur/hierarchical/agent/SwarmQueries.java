@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.aggregate.publish.TotalPublisher;
 import io.murmur.hierarchical.facts.FactIndex;
 import io.murmur.hierarchical.gather.Gather;
 import io.murmur.hierarchical.gather.GatherContext;
@@ -17,12 +18,13 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The components that ask other groups: gathers and the service index. Each exists only while it has work. */
+/** The components that ask other groups: gathers, the service index and published aggregates. Each exists only while it has work. */
 final class SwarmQueries {
     private final GatherContext context;
     private final LegacyDetector legacy;
     private @Nullable Gather gather;
     private @Nullable ServiceIndex index;
+    private @Nullable TotalPublisher totals;
 
     /** Not a lambda, which a simulator could not save. */
     private record HasEvidence(LegacyDetector legacy) implements BooleanSupplier {
@@ -49,6 +51,18 @@ final class SwarmQueries {
         context.local().now(nowNanos);
         index().lookup(service, keepNanos);
         index().advance();
+    }
+
+    /** Runs once per report interval. */
+    void tick(boolean leadsSwarm) {
+        if (!leadsSwarm) {
+            totals = null;
+            return;
+        }
+        if (totals == null) {
+            totals = new TotalPublisher(context.local());
+        }
+        totals.tick(this::gather);
     }
 
     ServiceIndex.Usage usage() {
@@ -81,7 +95,7 @@ final class SwarmQueries {
             index.advance();
             index = index.isIdle() ? null : index;
         }
-        return gather != null || index != null;
+        return gather != null || index != null || totals != null;
     }
 
     Gather gather() {

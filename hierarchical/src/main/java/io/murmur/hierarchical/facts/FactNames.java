@@ -12,6 +12,7 @@ public final class FactNames {
     public static final String TAGS = OwnedName.RESERVED + "tags";
     public static final String CONDITION = AgentCondition.NAME;
     public static final String KEYS = OwnedName.RESERVED + "keys";
+    public static final String READINGS = OwnedName.RESERVED + "readings";
     /** The prefix of all services. */
     public static final String SERVICE = OwnedName.RESERVED + "service/";
 
@@ -29,7 +30,11 @@ public final class FactNames {
             return null;
         }
         String name = new String(OwnedKey.name(key), StandardCharsets.UTF_8);
-        return name.equals(TAGS) || name.equals(CONDITION) || name.equals(KEYS) || name.startsWith(SERVICE)
+        return name.equals(TAGS)
+                        || name.equals(CONDITION)
+                        || name.equals(KEYS)
+                        || name.equals(READINGS)
+                        || name.startsWith(SERVICE)
                 ? name
                 : null;
     }

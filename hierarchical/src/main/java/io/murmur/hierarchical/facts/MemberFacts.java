@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition its load and latency, or null if it publishes none
  * @param keys the numbers of the swarm keys that it holds, primary first; empty if it has not published them
  * @param services in the order of their names and ids
+ * @param readingsEntry the signed entry with its {@link #readings}, or null if it reports none
  */
 public record MemberFacts(
         long owner,
@@ -29,10 +30,11 @@ public record MemberFacts(
         Map<String, String> tags,
         @Nullable AgentCondition condition,
         List<Integer> keys,
-        List<ServiceFact> services) {
+        List<ServiceFact> services,
+        @Nullable Entry readingsEntry) {
     /** The facts of an agent that has published none. */
     public static final MemberFacts NONE =
-            new MemberFacts(0, List.of(), Collections.emptyMap(), null, List.of(), List.of());
+            new MemberFacts(0, List.of(), Collections.emptyMap(), null, List.of(), List.of(), null);
 
     /** Decodes an agent's entries. If a fact exists in both scopes, the newer entry counts. */
     static MemberFacts of(long owner, List<Entry> entries) {
@@ -46,6 +48,7 @@ public record MemberFacts(
         Entry tags = byName.remove(FactNames.TAGS);
         Entry condition = byName.remove(FactNames.CONDITION);
         Entry keys = byName.remove(FactNames.KEYS);
+        Entry readings = byName.remove(FactNames.READINGS);
         EntryFields fields = tags == null ? null : EntryFields.read(tags.value());
         List<ServiceFact> services = new ArrayList<>();
         byName.forEach((name, entry) -> {
@@ -62,7 +65,13 @@ public record MemberFacts(
                 fields == null ? Collections.emptyMap() : fields.tags(),
                 condition == null ? null : AgentCondition.read(condition),
                 keys == null ? List.of() : decodeKeys(keys.value()),
-                List.copyOf(services));
+                List.copyOf(services),
+                readings);
+    }
+
+    /** Returns the values that the agent reports. */
+    public Readings readings() {
+        return readingsEntry == null ? Readings.NONE : Readings.decode(Bytes.of(readingsEntry.value()));
     }
 
     /** Returns the value of a {@link FactNames#KEYS} entry. */

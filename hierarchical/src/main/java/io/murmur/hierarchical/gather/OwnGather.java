@@ -107,8 +107,8 @@ final class OwnGather<A> implements Gather.Pending<A> {
         Coverage coverage = task.coverage().plus(Coverage.missing(flat + (failure == null ? 0 : 1)));
         Gathered.Outcome outcome =
                 failure != null ? failure : coverage.partial() ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE;
-        result =
-                new Gathered<>(task.answer(), coverage, outcome, context.local().nowNanos() - startNanos);
+        result = new Gathered<>(
+                task.answer(coverage), coverage, outcome, context.local().nowNanos() - startNanos);
         context.local().observe(new GatherEvent.Completed<>(number, task.query(), result));
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.hierarchical.gather;
 import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.GroupState;
+import io.murmur.hierarchical.gather.query.SignedQuery;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
@@ -216,13 +217,26 @@ final class Task<A> {
         if (decoded == null) {
             context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
             coverage = coverage.plus(call.share().unanswered());
-        } else if (!call.share().allows(decoded.getKey())
-                || !query.isPossible(decoded.getValue(), decoded.getKey().agents())) {
+            return;
+        }
+        A accepted = call.share().allows(decoded.getKey())
+                ? accept(decoded.getValue(), from, decoded.getKey().agents())
+                : null;
+        if (accepted == null) {
             context.local().refuse(from, Refusal.UNAUTHORISED);
             coverage = coverage.plus(call.share().unanswered());
         } else {
-            add(decoded.getValue(), decoded.getKey());
+            add(accepted, decoded.getKey());
         }
+    }
+
+    private @Nullable A accept(A response, long from, int agents) {
+        if (!query.isPossible(response, agents)) {
+            return null;
+        }
+        return query instanceof SignedQuery<A> signed
+                ? signed.accept(response, from, agents, context.local())
+                : response;
     }
 
     /** Sends what is due, and gives up calls that have failed or timed out. Returns when to advance again. */
@@ -262,8 +276,15 @@ final class Task<A> {
         return deadlineNanos;
     }
 
-    A answer() {
-        return answer;
+    /** Returns the answer for the agent's own use. If one responder covered everything, it keeps that one's signature. */
+    A answer(Coverage covered) {
+        return query instanceof SignedQuery<A> signed && signed.isSigned(answer) ? answer : sign(answer, covered);
+    }
+
+    private A sign(A merged, Coverage covered) {
+        return query instanceof SignedQuery<A> signed
+                ? signed.sign(merged, covered.agents(), covered.partial(), context.local())
+                : merged;
     }
 
     Coverage coverage() {
@@ -274,7 +295,7 @@ final class Task<A> {
     Bytes encode(int bytes) {
         RecordWriter to = new RecordWriter();
         coverage.write(to);
-        query.write(to, query.trim(answer, bytes));
+        query.write(to, sign(query.trim(answer, bytes), coverage));
         return to.toBytes();
     }
 }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.hierarchical.aggregate.Definition;
 import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.gather.query.BestQuery;
 import io.murmur.hierarchical.gather.query.ForgetQuery;
 import io.murmur.hierarchical.gather.query.GatherQuery;
@@ -12,6 +14,7 @@ import io.murmur.hierarchical.gather.query.HolderQuery;
 import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.MemberQuery;
 import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.hierarchical.summary.Shape;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.merkle.Hash;
@@ -41,6 +44,7 @@ class GatherCodecProperties {
                 new BestQuery(FILTER, new SelectionRequest(5, Map.of(Criterion.LOAD, 3), true, "task")),
                 new TallyQuery(FILTER, TallyQuery.By.KEYS),
                 new HolderQuery(Hash.of(1, 2, 3, 4), 9),
+                new AggregateQuery(new Definition("disk/é", Shape.top(3), true), -2),
                 new ForgetQuery(-1));
         Arbitrary<Share> shares =
                 Arbitraries.of(Share.SWARM, new Share(0, 3, List.of()), new Share(2, -3, List.of(1L, -1L)));

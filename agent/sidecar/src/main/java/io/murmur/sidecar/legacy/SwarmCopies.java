@@ -108,7 +108,7 @@ public final class SwarmCopies implements Feature {
             String name = Objects.requireNonNull(FactNames.of(fact));
             if (fact.scope() == Scope.SWARM) {
                 obsolete.add(name);
-            } else if (isNeeded()) {
+            } else if (isNeeded() && !name.equals(FactNames.READINGS)) { // legacy agents have no use for them
                 wanted.add(name);
                 var _ = publisher.publish(name, Bytes.of(fact.value()), lifetime(fact));
             }

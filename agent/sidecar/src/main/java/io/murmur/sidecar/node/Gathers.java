@@ -1,10 +1,12 @@
 package io.murmur.sidecar.node;
 
+import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.Gathered;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.GroupState;
+import io.murmur.hierarchical.gather.query.SignedQuery;
 import io.murmur.hierarchical.index.IndexEvent;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +57,8 @@ public final class Gathers {
                                     Coverage.ofGroup(all.roster().live()),
                                     Gathered.Outcome.WHOLE,
                                     0),
-                            Thread::startVirtualThread);
+                            Thread::startVirtualThread)
+                    .thenCompose(unsigned -> sign(query, unsigned));
         }
         CompletableFuture<Gathered<?>> result = new CompletableFuture<>();
         var _ = result.orTimeout(within.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
@@ -65,5 +68,17 @@ public final class Gathers {
                 })
                 .thenCompose(_ -> result)
                 .thenApply(gathered -> (Gathered<A>) gathered);
+    }
+
+    private <A> CompletableFuture<Gathered<A>> sign(GatherQuery<A> query, Gathered<A> flat) {
+        if (!(query instanceof SignedQuery<A> signed)) {
+            return CompletableFuture.completedFuture(flat);
+        }
+        return node.execute((agent, now) -> new Gathered<>(
+                ((FlatSwarm) agent.extension())
+                        .sign(now, signed, flat.answer(), flat.coverage().agents()),
+                flat.coverage(),
+                flat.outcome(),
+                flat.durationNanos()));
     }
 }

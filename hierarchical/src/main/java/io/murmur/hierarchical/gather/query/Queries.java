@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.gather.query;
 
+import io.murmur.hierarchical.aggregate.Definition;
 import io.murmur.protocol.wire.RecordReader;
 
 /** The codes and decoding of all queries. */
@@ -11,6 +12,7 @@ public final class Queries {
     static final int FORGET = 5;
     static final int INSTANCES = 6;
     static final int SERVICES = 7;
+    static final int AGGREGATE = 8;
 
     private Queries() {}
 
@@ -29,6 +31,7 @@ public final class Queries {
             case FORGET -> new ForgetQuery(from.u64());
             case INSTANCES -> InstanceQuery.readQuery(from);
             case SERVICES -> new ServiceQuery(Fields.text(from), from.u16());
+            case AGGREGATE -> new AggregateQuery(Definition.read(from), from.u64());
             default -> throw new IllegalArgumentException("unknown kind of query: " + code);
         };
     }
