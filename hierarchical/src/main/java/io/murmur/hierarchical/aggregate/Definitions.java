@@ -5,9 +5,9 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 

@@ -29,10 +29,10 @@ public record TotalVerifier(Definition definition, Hasher hasher, Signatures sig
 
     /** The result of a check. */
     public sealed interface Verdict {
-        /** @param proven the reading that the total's proof starts from; null if it has no proof */
+        /** The total is signed. {@code proven} is the reading that its proof starts from, or null if it has no proof. */
         record Valid(@Nullable Sample proven) implements Verdict {}
 
-        /** @param reason one line, without a full stop */
+        /** The total or its proof is false. {@code reason} is one line, without a full stop. */
         record Invalid(String reason) implements Verdict {}
     }
 

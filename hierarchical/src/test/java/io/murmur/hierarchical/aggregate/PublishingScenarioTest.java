@@ -39,7 +39,8 @@ class PublishingScenarioTest {
         Summary truth = agents.truth(definition);
         assertTrue(swarm.until(
                 () -> swarm.running().stream()
-                        .allMatch(agent -> find(agent, definition, 0) instanceof PublishedTotal found
+                        .map(agent -> find(agent, definition, 0))
+                        .allMatch(found -> found != null
                                 && found.outcome() == Gathered.Outcome.WHOLE
                                 && found.total().summary().equals(truth)),
                 seconds * SECOND));

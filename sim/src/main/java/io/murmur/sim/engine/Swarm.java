@@ -9,10 +9,12 @@ import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
@@ -375,6 +377,11 @@ public final class Swarm implements AutoCloseable {
     /** Returns whether an entry carries a valid seal of its owner. */
     public boolean genuine(Entry entry) {
         return seals.genuine(entry);
+    }
+
+    /** Returns whether the agent with an id has signed a statement. */
+    public boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return shards[0].isSigned(statement, signer, signature);
     }
 
     public SwarmCounters counters() {

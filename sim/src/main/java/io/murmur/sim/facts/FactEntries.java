@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.murmur.hierarchical.facts.EntryFields;
 import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.hierarchical.facts.MemberFacts;
+import io.murmur.hierarchical.facts.Readings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.OwnedKey;
@@ -45,6 +46,9 @@ public final class FactEntries {
         if (plan.keys()) {
             facts.add(keys(plan.initialKeys()));
         }
+        if (plan.readings() > 0) {
+            facts.add(readings(plan.readingsOf(seed, index)));
+        }
         return facts;
     }
 
@@ -54,6 +58,10 @@ public final class FactEntries {
         Map<String, String> fields =
                 Map.of("agent", "agent-" + index, "address", address, "port", "8080", "healthy", "true");
         return new Fact(FactNames.service(name, INSTANCE), new EntryFields(fields, Map.of()).encode());
+    }
+
+    public static Fact readings(Readings readings) {
+        return new Fact(FactNames.READINGS, readings.encode());
     }
 
     /** Returns the fact that an agent holds these swarm keys. */

@@ -2,6 +2,8 @@ package io.murmur.sim.facts;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.facts.Readings;
+import io.murmur.hierarchical.summary.Reading;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.List;
 import java.util.Map;
@@ -14,20 +16,23 @@ import java.util.TreeMap;
  * @param tagValues the number of values of each tag, from 0
  * @param services the number of services, named service0 and so on. Each agent has one instance
  * @param keys whether each agent publishes that it holds swarm key 1
+ * @param readings the number of values that each agent reports, named reading0 and so on
  */
-public record FactPlan(int tags, int tagValues, int services, boolean keys) {
+public record FactPlan(int tags, int tagValues, int services, boolean keys, int readings) {
     /** The default number of values of a tag. */
     public static final int TAG_VALUES = 100;
 
     /** Agents publish nothing. */
-    public static final FactPlan NONE = new FactPlan(0, TAG_VALUES, 0, false);
+    public static final FactPlan NONE = new FactPlan(0, TAG_VALUES, 0, false, 0);
+
+    private static final String READING = "reading";
 
     /** A prime above any number of services, so that multiplying by it permutes them. */
     private static final long STRIDE = 1_000_003;
 
     /** Returns the number of entries that each agent publishes. */
     public int perAgent() {
-        return (tags > 0 ? 1 : 0) + (services > 0 ? 1 : 0) + (keys ? 1 : 0);
+        return (tags > 0 ? 1 : 0) + (services > 0 ? 1 : 0) + (keys ? 1 : 0) + (readings > 0 ? 1 : 0);
     }
 
     /** Returns the name of a tag. */
@@ -52,6 +57,32 @@ public record FactPlan(int tags, int tagValues, int services, boolean keys) {
         return services == 0
                 ? ""
                 : "service" + Math.floorMod(index * STRIDE + (mix(seed, index / services, 0x5E7) >>> 2), services);
+    }
+
+    /** Returns the name of a reading. */
+    public static String readingName(int number) {
+        return READING + number;
+    }
+
+    /** Returns the number in a reading's name. */
+    public static int readingNumber(String name) {
+        return Integer.parseInt(name.substring(READING.length()));
+    }
+
+    /** Returns a random reading in millionths: 1 to 1,000 on a logarithmic scale, and negative for one in ten. */
+    public static long reading(long seed, int index, int number) {
+        long bits = mix(seed, index, 0x4EAD + number);
+        long magnitude = (long) StrictMath.pow(10, Reading.SCALE + 3 * SplitMix64.unit(bits));
+        return bits % 10 == 0 ? -magnitude : magnitude;
+    }
+
+    /** Returns an agent's readings. Another seed gives other values. */
+    public Readings readingsOf(long seed, int index) {
+        Readings all = Readings.NONE;
+        for (int number = 0; number < readings; number++) {
+            all = all.with(readingName(number), Reading.ofMillionths(reading(seed, index, number)));
+        }
+        return all;
     }
 
     /** Returns the keys that an agent holds at first. */

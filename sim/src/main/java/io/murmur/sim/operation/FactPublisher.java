@@ -2,6 +2,7 @@ package io.murmur.sim.operation;
 
 import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.facts.MemberFacts;
+import io.murmur.hierarchical.facts.Readings;
 import io.murmur.hierarchical.facts.ServiceFact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
@@ -24,6 +25,7 @@ import java.util.Map;
 final class FactPublisher {
     private final Swarm swarm;
     private final FactPlan plan;
+    private final ReportedValues values;
     private final List<Write> waiting = new ArrayList<>();
     /** The keys of the agents that have changed them. */
     private final Map<Integer, HeldKeys> changedKeys = new HashMap<>();
@@ -40,6 +42,7 @@ final class FactPublisher {
     FactPublisher(Swarm swarm, FactPlan plan) {
         this.swarm = swarm;
         this.plan = plan;
+        this.values = new ReportedValues(swarm, plan);
         for (int index = 0; swarm.age() > 0 && index < swarm.capacity(); index++) {
             adopt(index);
         }
@@ -61,6 +64,7 @@ final class FactPublisher {
         if (!own.keys().isEmpty() && !own.keys().equals(plan.initialKeys())) {
             changedKeys.put(index, new HeldKeys(own.keys(), 0));
         }
+        values.adopt(index, own.readings());
         own.services().stream()
                 .map(ServiceFact::name)
                 .filter(service -> !service.equals(plan.serviceOf(swarm.plan().seed(), index)))
@@ -70,6 +74,10 @@ final class FactPublisher {
     /** Queues the facts of an agent that has just started. */
     void publishInitial(int agent) {
         FactEntries.initial(plan, swarm.plan().seed(), agent).forEach(fact -> publish(agent, fact));
+        Readings reported = values.changed(agent);
+        if (reported != null) {
+            publish(agent, FactEntries.readings(reported));
+        }
         registered.keySet().stream()
                 .filter(instance -> instance.agent == agent)
                 .forEach(instance -> publish(agent, FactEntries.service(instance.service, agent)));
@@ -95,6 +103,7 @@ final class FactPublisher {
 
     /** Writes the queued facts. One that is rejected stays queued. Returns false if there were none. */
     boolean flush() {
+        values.poll((agent, readings) -> publish(agent, FactEntries.readings(readings)));
         boolean any = !waiting.isEmpty();
         waiting.removeIf(write -> !swarm.running(write.agent) || tryWrite(write));
         return any;
@@ -107,7 +116,11 @@ final class FactPublisher {
     }
 
     boolean isIdle() {
-        return waiting.isEmpty();
+        return waiting.isEmpty() && values.isIdle();
+    }
+
+    ReportedValues values() {
+        return values;
     }
 
     Map<String, String> tags(int agent) {

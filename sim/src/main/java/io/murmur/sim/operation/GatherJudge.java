@@ -1,7 +1,9 @@
 package io.murmur.sim.operation;
 
+import io.murmur.hierarchical.aggregate.Total;
 import io.murmur.hierarchical.facts.Where;
 import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.gather.query.BestQuery;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.HolderQuery;
@@ -31,11 +33,13 @@ final class GatherJudge {
     private final Swarm swarm;
     private final Truth truth;
     private final FactPublisher facts;
+    private final AggregateJudge aggregates;
 
     GatherJudge(Swarm swarm, Truth truth, FactPublisher facts) {
         this.swarm = swarm;
         this.truth = truth;
         this.facts = facts;
+        this.aggregates = new AggregateJudge(swarm, truth, facts.values());
     }
 
     /**
@@ -53,6 +57,7 @@ final class GatherJudge {
             case BestQuery best -> best(best, (BestQuery.Best) answer, asked, to);
             case HolderQuery holders -> holders(holders, (Integer) answer, asked, held, to);
             case TallyQuery _ -> tally((Page<TallyQuery.Row>) answer, asked, to);
+            case AggregateQuery aggregate -> aggregates.judge(aggregate, (Total) answer, asked, to);
             default -> throw new IllegalArgumentException("no operation asks " + query);
         };
     }

@@ -1,10 +1,12 @@
 package io.murmur.sim.operation;
 
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.aggregate.Definition;
 import io.murmur.hierarchical.facts.Where;
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.GatherEvent;
 import io.murmur.hierarchical.gather.Gathered;
+import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.gather.query.BestQuery;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.HolderQuery;
@@ -16,6 +18,7 @@ import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.state.Entry;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.operation.OperationResult.Verdict;
 import io.murmur.sim.scenario.Operation;
 import java.util.BitSet;
@@ -47,10 +50,11 @@ final class Gathers {
      * Starts a gather.
      *
      * @param firstWrite the entry whose holders are counted; null if nothing has been written
+     * @param other the index of a random live agent, or -1
      */
-    Run start(Operation.Gather operation, Run.Start start, @Nullable Entry firstWrite) {
+    Run start(Operation.Gather operation, Run.Start start, @Nullable Entry firstWrite, int other) {
         Run run = describe(operation, start);
-        GatherQuery<?> query = query(operation, start, firstWrite);
+        GatherQuery<?> query = query(operation, start, firstWrite, other);
         if (query == null) {
             run.finish(Verdict.ABANDONED, 0, "nothing has been written");
             return run;
@@ -71,6 +75,8 @@ final class Gathers {
             case Operation.Members members -> run("members", members.where(), operation, start);
             case Operation.Choose choose -> run("choose", choose.count() + " " + choose.where(), operation, start);
             case Operation.Count _ -> run("count", "", operation, start);
+            case Operation.Aggregate aggregate ->
+                run("aggregate", FactPlan.readingName(aggregate.reading()) + " " + aggregate.with(), operation, start);
             case Operation.Tally _ -> run("tally", "", operation, start);
         };
     }
@@ -79,7 +85,8 @@ final class Gathers {
         return new Run(kind, what.strip(), start, Family.GATHER, operation.expect());
     }
 
-    private static @Nullable GatherQuery<?> query(Operation.Gather operation, Run.Start start, @Nullable Entry write) {
+    private @Nullable GatherQuery<?> query(
+            Operation.Gather operation, Run.Start start, @Nullable Entry write, int other) {
         return switch (operation) {
             case Operation.Members members -> new MemberQuery(filter(members.where()), 0, members.limit());
             case Operation.Choose choose ->
@@ -87,6 +94,10 @@ final class Gathers {
                         filter(choose.where()),
                         new SelectionRequest(choose.count(), Map.of(), false, "task-" + start.round()));
             case Operation.Count _ -> write == null ? null : new HolderQuery(write.key(), write.version());
+            case Operation.Aggregate aggregate ->
+                new AggregateQuery(
+                        new Definition(FactPlan.readingName(aggregate.reading()), aggregate.with(), false),
+                        aggregate.proof() && other >= 0 ? swarm.population().id(other) : 0);
             case Operation.Tally _ -> new TallyQuery(filter(""), TallyQuery.By.KEYS);
         };
     }

@@ -41,6 +41,23 @@ final class Judgement {
         }
     }
 
+    /** Records whether the answer equals the truth in some respect, and whether it may have done so recently. */
+    void compare(boolean exact, boolean possible, String otherwise) {
+        differs |= !exact;
+        if (!possible) {
+            fault(otherwise);
+        }
+    }
+
+    /** Records a fault unless a condition holds. */
+    void require(boolean condition, String otherwise) {
+        compare(condition, condition, otherwise);
+    }
+
+    boolean isWhole() {
+        return whole;
+    }
+
     private void fault(String what) {
         if (faults.size() < FAULTS_MAX) {
             faults.add(what);

@@ -35,6 +35,7 @@ public final class Operations {
     private final Truth truth;
     private final FactPublisher facts;
     private final Gathers gathers;
+    private final Publications publications;
     private final Lookups lookups;
     private final OperationChecks checks;
     private final int groupMax;
@@ -58,7 +59,9 @@ public final class Operations {
         boolean settled = swarm.age() == 0 && (inPlace || scenario.facts().perAgent() == 0);
         truth = new Truth(swarm, bounds.deathRounds(), settled);
         facts = new FactPublisher(swarm, scenario.facts());
-        gathers = new Gathers(swarm, new GatherJudge(swarm, truth, facts));
+        GatherJudge judge = new GatherJudge(swarm, truth, facts);
+        gathers = new Gathers(swarm, judge);
+        publications = new Publications(swarm, truth, judge);
         checks = new OperationChecks(swarm);
         lookups = new Lookups(swarm, truth, new LookupJudge(swarm, truth, facts), checks, runs);
         counted = swarm.counters();
@@ -71,8 +74,12 @@ public final class Operations {
         return IntStream.range(0, truth.capacity()).filter(truth::isLive);
     }
 
+    private IntStream some(double share, long randomBits) {
+        return live().filter(index -> SplitMix64.unit(mix(randomBits, index)) < share);
+    }
+
     /**
-     * Starts the operations that are due before the next round. Returns whether any agent wrote a fact.
+     * Starts the operations that are due before the next round. Returns whether any agent wrote an entry.
      *
      * @param firstWrite the workload's first write, or null if there is none yet
      */
@@ -90,16 +97,24 @@ public final class Operations {
                 }
             }
         }
-        return facts.flush();
+        boolean defined = publications.define();
+        return facts.flush() || defined;
     }
 
     private void start(Operation operation, long randomBits, @Nullable Entry firstWrite) {
         switch (operation) {
             case Operation.Gather gather ->
-                runs.add(gathers.start(gather, startAt(gather.agent(), randomBits), firstWrite));
+                runs.add(gathers.start(
+                        gather,
+                        startAt(gather.agent(), randomBits),
+                        firstWrite,
+                        startAt(Operation.RANDOM, mix(randomBits, PURPOSE)).agent()));
+            case Operation.Publish publish ->
+                runs.add(publications.start(publish, startAt(publish.agent(), randomBits)));
+            case Operation.Report report ->
+                some(report.share(), randomBits).forEach(index -> facts.values().report(index, randomBits));
             case Operation.Keys keys ->
-                live().filter(index -> SplitMix64.unit(mix(randomBits, index)) < keys.share())
-                        .forEach(index -> facts.publishKeys(index, keys.holds()));
+                some(keys.share(), randomBits).forEach(index -> facts.publishKeys(index, keys.holds()));
             case Operation.Lookup lookup -> lookups.start(lookup, startAt(lookup.agent(), randomBits));
             case Operation.Register register ->
                 register(register, startAt(register.agent(), randomBits).agent());
@@ -148,6 +163,7 @@ public final class Operations {
             }
         }
         lookups.check();
+        publications.check();
         for (Run run : runs) {
             if (!truth.isLive(run.agent)) {
                 run.abandon(swarm.nowNanos(), "the agent is not running");

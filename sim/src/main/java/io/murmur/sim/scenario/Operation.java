@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.hierarchical.summary.Shape;
 import java.util.List;
 
 /** Something that an application or an operator does at an agent, before each of some rounds. */
@@ -55,6 +56,25 @@ public sealed interface Operation {
 
     /** Counts the live members by the swarm keys that they hold. */
     record Tally(List<Integer> at, int agent, int deadlineMillis, Expected expect) implements Gather {}
+
+    /**
+     * Adds up one reading of all live agents.
+     *
+     * @param proof whether a proof must lead from a random agent's reading to the top
+     */
+    record Aggregate(
+            List<Integer> at, int agent, int reading, Shape with, boolean proof, int deadlineMillis, Expected expect)
+            implements Gather {}
+
+    /** Defines a published aggregate, unless it exists. It completes when every live agent holds the exact result. */
+    record Publish(List<Integer> at, int agent, int reading, Shape with, Expected expect) implements Operation {}
+
+    /**
+     * Some agents report new values for all their readings.
+     *
+     * @param share the fraction of the running agents, 0 to 1
+     */
+    record Report(List<Integer> at, double share) implements Operation {}
 
     /**
      * Some agents publish that they hold other swarm keys.

@@ -1,7 +1,9 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.hierarchical.aggregate.Definitions;
 import io.murmur.hierarchical.facts.Where;
 import io.murmur.hierarchical.gather.query.PagedQuery;
+import io.murmur.hierarchical.summary.Shape;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.sim.facts.FactPlan;
 import java.util.List;
@@ -34,7 +36,16 @@ final class OperationKeys {
                     0,
                     SERVICES_MAX,
                     "the number of services, named `service0` and so on; each agent runs one of them"),
-            Key.flag("keys", false, "whether each agent publishes that it holds swarm key 1"));
+            Key.flag("keys", false, "whether each agent publishes that it holds swarm key 1"),
+            Key.of(
+                            "readings",
+                            KeyHelp.of(
+                                    "no values",
+                                    "0 to " + Definitions.MAX,
+                                    "the number of values that each agent reports, named `reading0` and so on",
+                                    "1"),
+                            facts -> (int) facts.whole("readings", 0, 0, Definitions.MAX))
+                    .omitting(0));
 
     static final Key<FactPlan> FACTS_KEY = Key.nested(FACTS, "");
 
@@ -76,6 +87,18 @@ final class OperationKeys {
             .omitting("");
     private static final Key<String> SERVICE =
             Key.of("service", KeyHelp.ofChoice("service0", "a name", "the service's name"), OperationKeys::service);
+
+    private static final Key<Integer> READING =
+            Key.integer("reading", 0, 0, Definitions.MAX - 1, "which of the agents' readings, counted from 0");
+
+    private static final Key<Shape> WITH = Key.of(
+                    "with",
+                    KeyHelp.ofChoice(
+                            "plain",
+                            "plain, top:K, histogram, distinct",
+                            "what it has besides count, sum and extremes"),
+                    OperationKeys::shape)
+            .encodedBy((_, shape) -> shape.toString());
 
     static final List<KeyGroup<?>> KINDS = List.of(
             kind(
@@ -128,6 +151,35 @@ final class OperationKeys {
                     AT,
                     AGENT,
                     DEADLINE,
+                    EXPECT),
+            kind(
+                    "report",
+                    Operation.Report.class,
+                    "agents report new values, as `murmur report`",
+                    "at: 30",
+                    AT,
+                    Key.decimal("share", 1, 1, "the fraction of the running agents")),
+            kind(
+                    "aggregate",
+                    Operation.Aggregate.class,
+                    "adds up a reading of all agents, as `murmur aggregate get`",
+                    "at: 45, with: histogram",
+                    AT,
+                    AGENT,
+                    READING,
+                    WITH,
+                    Key.flag("proof", false, "whether a proof must lead from a random agent's value to the top"),
+                    DEADLINE,
+                    EXPECT),
+            kind(
+                    "publish",
+                    Operation.Publish.class,
+                    "defines an aggregate with `--publish` unless it exists, and every live agent must come to hold the exact result",
+                    "at: 31",
+                    AT,
+                    AGENT,
+                    READING,
+                    WITH,
                     EXPECT),
             kind(
                     "lookup",
@@ -207,6 +259,22 @@ final class OperationKeys {
             }
         }
         return text;
+    }
+
+    private static Shape shape(Section operation) {
+        String text = operation.has("with") ? operation.text("with") : Shape.PLAIN.toString();
+        try {
+            Shape shape = Shape.parse(text);
+            if (!shape.equals(Shape.TEXT)) {
+                return shape;
+            }
+        } catch (IllegalArgumentException _) {
+            // reported below
+        }
+        throw operation
+                .place()
+                .expected("with to be plain, histogram, distinct, or top:K with a K of 1 to " + Shape.K_MAX + ", not \""
+                        + text + "\"");
     }
 
     private static String service(Section operation) {

@@ -37,6 +37,9 @@ final class OperationValidator {
         switch (operation) {
             case Operation.Gather gather -> {
                 checkExpected(name, gather.expect(), false);
+                if (gather instanceof Operation.Aggregate aggregate) {
+                    checkReading(name, aggregate.reading());
+                }
                 Workload workload = scenario.workload();
                 require(
                         !(gather instanceof Operation.Count)
@@ -53,8 +56,26 @@ final class OperationValidator {
                         name + "has nothing to expect: no earlier lookup watches " + register.service());
             }
             case Operation.Keys keys -> require(keys.share() > 0, name + "changes no agent's keys: give it a share");
+            case Operation.Publish publish -> {
+                checkExpected(name, publish.expect(), false);
+                checkReading(name, publish.reading());
+                require(
+                        scenario.operations().stream()
+                                .noneMatch(other -> other instanceof Operation.Publish rival
+                                        && rival.reading() == publish.reading()
+                                        && !rival.with().equals(publish.with())),
+                        name + "defines reading " + publish.reading() + " differently from another publish");
+            }
+            case Operation.Report report -> {
+                checkReading(name, 0);
+                require(report.share() > 0, name + "changes no agent's readings: give it a share");
+            }
             case Operation.Measure _ -> {}
         }
+    }
+
+    private void checkReading(String name, int reading) {
+        require(reading < scenario.facts().readings(), name + "needs facts.readings to be at least " + (reading + 1));
     }
 
     private void checkExpected(String name, Operation.Expected expected, boolean watches) {

@@ -65,6 +65,8 @@ public final class ScenarioReader {
             "tree-footprint",
             "tree-gathers",
             "tree-gathers-troubled",
+            "tree-aggregates",
+            "tree-aggregates-troubled",
             "tree-keys",
             "tree-lookups",
             "tree-one-liar",

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class GatherJudgeTest {
     static final int AGENTS = 200;
     private static final int BOUND = 10;
-    private static final FactPlan FACTS = new FactPlan(1, 2, 0, false);
+    private static final FactPlan FACTS = new FactPlan(1, 2, 0, false, 0);
     private static final MemberFilter FILTER = MemberFilter.live(Zone.NONE, Where.parseAll("tag0=1"));
 
     private final Swarm swarm = swarm(FACTS);
@@ -46,6 +46,10 @@ class GatherJudgeTest {
 
     /** Returns two groups with these facts in place. */
     static Swarm swarm(FactPlan facts) {
+        return swarm(facts, (first, count) -> EventSink.none());
+    }
+
+    static Swarm swarm(FactPlan facts, EventSink.Factory sinks) {
         Scenario tree = Scenario.update(AGENTS, 0, TimingKind.LOCKSTEP, 0).withBootstrap(Bootstrap.ELECTED);
         Plan plan = new Plan(
                 AGENTS,
@@ -60,7 +64,7 @@ class GatherJudgeTest {
                 Plan.Start.ELECTED,
                 facts,
                 0);
-        return new Swarm(plan, (first, count) -> EventSink.none());
+        return new Swarm(plan, sinks);
     }
 
     @AfterEach

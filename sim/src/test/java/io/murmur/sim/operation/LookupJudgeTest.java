@@ -22,7 +22,7 @@ class LookupJudgeTest {
     private static final int AGENTS = GatherJudgeTest.AGENTS;
     private static final int BOUND = 10;
     private static final String SERVICE = "service3";
-    private static final FactPlan FACTS = new FactPlan(0, 1, 50, false);
+    private static final FactPlan FACTS = new FactPlan(0, 1, 50, false, 0);
 
     private final Swarm swarm = GatherJudgeTest.swarm(FACTS);
     private final Truth truth = new Truth(swarm, BOUND, true);

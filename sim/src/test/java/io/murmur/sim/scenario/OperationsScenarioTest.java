@@ -116,6 +116,8 @@ class OperationsScenarioTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        operations: [{kind: aggregate}]                               | needs facts.readings to be at least 1
+        operations: [{kind: publish, with: text}]                     | with to be plain, histogram
         operations: [{at: 1}]                                         | a kind: one of members
         operations: [{kind: members, where: role=db}]                 | not role: they have tag0
         operations: [{kind: members, where: tag0}]                    | where to be like tag0=7

@@ -51,8 +51,6 @@ public enum Domain {
     ENROLMENT("murmur 2026 v1 enrolment"),
     /** The authority's permit to change the swarm's keys, without its signature. */
     KEY_CHANGE("murmur 2026 v1 key change"),
-    /** A step of an aggregate: its summary, a node above its inputs, or what its signer signs. */
-    AGGREGATE("murmur 2026 v1 aggregate"),
     /** The TLS key of an agent of the ledger. */
     LEDGER_KEY("murmur 2026 v1 ledger key");
 
