@@ -45,5 +45,8 @@ public final class TimerKinds {
     /** Writes and folds the shares of counters. */
     public static final int COUNTERS = Timer.EXTENSION + 49;
 
+    /** The next work of any census. */
+    public static final int CENSUS = Timer.EXTENSION + 44;
+
     private TimerKinds() {}
 }

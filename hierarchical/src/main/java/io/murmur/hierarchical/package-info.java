@@ -22,6 +22,7 @@
  * <li>{@code aggregate.publish}: the results that the leader of the swarm writes.
  * <li>{@code index}: lookups of services, and the subscriptions that keep them current.
  * <li>{@code values}: large values, replicas and expiring keys across groups.
+ * <li>{@code census} and its subpackage: a vote of every agent on a roll.
  * <li>{@code agent}: the entry point, which dispatches an agent's inputs.
  * </ol>
  */

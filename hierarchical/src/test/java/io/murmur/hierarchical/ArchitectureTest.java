@@ -40,6 +40,8 @@ class ArchitectureTest {
             "aggregate.publish",
             "index",
             "values",
+            "census.proof",
+            "census",
             "agent");
 
     @ArchTest

@@ -1,11 +1,26 @@
 package io.murmur.hierarchical.agent;
 
+import io.murmur.hierarchical.census.CensusHost;
+import io.murmur.hierarchical.census.Censuses;
 import io.murmur.hierarchical.voting.Decisions;
 import org.jspecify.annotations.Nullable;
 
-/** A protocol extension that can take part in decisions. */
+/** A protocol extension that can take part in decisions and censuses. */
 public interface Decider {
+    VotingProtocols voting();
+
     /** Returns the agent's voting component, or null if the swarm has no authority to appoint voters. */
-    @Nullable
-    Decisions decisions();
+    default @Nullable Decisions decisions() {
+        return voting().decisions();
+    }
+
+    /** Lets the agent take part in censuses. Called at most once, before or after its start. */
+    default void enableCensuses(CensusHost host) {
+        voting().enableCensuses(host);
+    }
+
+    /** Returns the agent's censuses, or null if they are not enabled. */
+    default @Nullable Censuses censuses() {
+        return voting().censuses();
+    }
 }

@@ -10,7 +10,6 @@ import io.murmur.hierarchical.merging.MergingValues;
 import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class FlatSwarm implements Extension, LegacyAware, Decider, MergingExtension {
     private final AgentContext local;
     private final FlatSide side;
-    private final @Nullable Decisions decisions;
+    private final VotingProtocols voting;
 
     /** Null until the agent meets a value that merges. */
     private @Nullable MergingValues merging;
@@ -40,7 +39,7 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
     public FlatSwarm(AgentContext local, FormationSettings tree, @Nullable Decisions decisions) {
         this.local = local;
         this.side = new FlatSide(local, tree);
-        this.decisions = decisions;
+        this.voting = new VotingProtocols(local, decisions);
     }
 
     @Override
@@ -83,8 +82,8 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
     }
 
     @Override
-    public @Nullable Decisions decisions() {
-        return decisions;
+    public VotingProtocols voting() {
+        return voting;
     }
 
     @Override
@@ -97,9 +96,7 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
     public void start() {
         local.state().forEach(Scope.SWARM, this::onPossiblePart);
         side.start();
-        if (decisions != null) {
-            decisions.start();
-        }
+        voting.start();
     }
 
     /** A flat agent takes no part in elections, so it must not enter a group of the tree. */
@@ -123,23 +120,17 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
     public void onEntryApplied(Entry entry) {
         onPossiblePart(entry);
         side.onEntryApplied(entry);
-        if (decisions != null) {
-            decisions.onEntry(entry);
-        }
+        voting.onEntry(entry);
     }
 
     @Override
     public void dropped(Entry entry) {
-        if (decisions != null) {
-            decisions.onDropped(entry);
-        }
+        voting.onDropped(entry);
     }
 
     @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        if (decisions != null && body.first() == Family.DECISION) {
-            decisions.receive(body, datagram.sender(), reply);
-        }
+        voting.receive(body, datagram.sender(), reply);
     }
 
     @Override
@@ -148,15 +139,13 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
             side.fire();
         } else if (Timer.kind(token) == TimerKinds.MERGING || Timer.kind(token) == TimerKinds.COUNTERS) {
             merging().fire(token);
-        } else if (decisions != null) {
-            decisions.fire(token);
+        } else {
+            voting.fire(token);
         }
     }
 
     @Override
     public void settle() {
-        if (decisions != null) {
-            decisions.settle();
-        }
+        voting.settle();
     }
 }

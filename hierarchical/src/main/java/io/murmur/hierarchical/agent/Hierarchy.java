@@ -58,7 +58,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
     private final TreeDissemination dissemination;
     private final FactIndex facts;
     private final FactKeeper keeper;
-    private final @Nullable Decisions decisions;
+    private final VotingProtocols voting;
 
     /** Null until the agent meets a value that merges. */
     private @Nullable MergingValues merging;
@@ -99,7 +99,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
             ElectionStore store,
             ValueInterner interner,
             @Nullable Decisions decisions) {
-        this.decisions = decisions;
+        this.voting = new VotingProtocols(local, decisions);
         this.local = local;
         this.settings = settings;
         this.groups = new LocalGroups(local, settings, store, interner, tree);
@@ -237,8 +237,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
     }
 
     @Override
-    public @Nullable Decisions decisions() {
-        return decisions;
+    public VotingProtocols voting() {
+        return voting;
     }
 
     @Override
@@ -266,9 +266,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
     @Override
     public void start() {
         local.state().forEach(Scope.SWARM, this::onPossiblePart);
-        if (decisions != null) {
-            decisions.start();
-        }
+        voting.start();
         treeProtocol.legacy().start();
         bridged(FlatBridge::start);
         Descriptor group = tree().unit(0);
@@ -315,6 +313,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
         if (body.first() != Family.GATHER
                 && body.first() != Family.INDEX
+                && body.first() != Family.CENSUS
                 && body.first() != Family.VALUES) { // requesters would evict the addresses of unit members
             groups.addresses().put(datagram.sender(), reply.to());
         }
@@ -330,11 +329,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
                 }
             }
             case Family.TOP -> treeProtocol.onTopMessage(body, datagram, reply);
-            case Family.DECISION -> {
-                if (decisions != null) {
-                    decisions.receive(body, datagram.sender(), reply);
-                }
-            }
+            case Family.DECISION, Family.CENSUS -> voting.receive(body, datagram.sender(), reply);
             default -> inbox().reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }
@@ -377,11 +372,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
             case TimerKinds.ORDERS -> treeProtocol.flushOrders();
             case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
-            case TimerKinds.DECISIONS, TimerKinds.AGREEMENT -> {
-                if (decisions != null) {
-                    decisions.fire(token);
-                }
-            }
+            case TimerKinds.DECISIONS, TimerKinds.AGREEMENT, TimerKinds.CENSUS -> voting.fire(token);
             case TimerKinds.FAREWELL -> treeProtocol.top().sayFarewell();
             default -> groups.fire(kind - TimerKinds.ELECTION, Timer.turn(token));
         }
@@ -405,16 +396,12 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
         if (bridge != null) {
             bridge.onEntryApplied(entry);
         }
-        if (decisions != null) {
-            decisions.onEntry(entry);
-        }
+        voting.onEntry(entry);
     }
 
     @Override
     public void dropped(Entry entry) {
-        if (decisions != null) {
-            decisions.onDropped(entry);
-        }
+        voting.onDropped(entry);
     }
 
     @Override
@@ -424,9 +411,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
         }
         bridged(FlatBridge::settle);
         queries = queries != null && queries.settle() ? queries : null;
-        if (decisions != null) {
-            decisions.settle();
-        }
+        voting.settle();
     }
 
     /** Runs once per report interval. */

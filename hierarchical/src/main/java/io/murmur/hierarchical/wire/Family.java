@@ -15,6 +15,9 @@ public final class Family {
     /** Voting: ballots, and agreement on blocks of results. */
     public static final int DECISION = 4;
 
+    /** Ballots, sums and receipts of a census. */
+    public static final int CENSUS = 11;
+
     /** Gathers: requests down the tree, and their merged answers. */
     public static final int GATHER = 5;
 

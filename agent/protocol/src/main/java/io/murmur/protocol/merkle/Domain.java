@@ -51,6 +51,16 @@ public enum Domain {
     ENROLMENT("murmur 2026 v1 enrolment"),
     /** The authority's permit to change the swarm's keys, without its signature. */
     KEY_CHANGE("murmur 2026 v1 key change"),
+    /** A question put to every agent of a roll. */
+    CENSUS("murmur 2026 v1 census"),
+    /** What the authority signs of a roll. */
+    CENSUS_ROLL("murmur 2026 v1 census roll"),
+    /** What the authority signs of one place in a roll. */
+    CENSUS_PLACE("murmur 2026 v1 census place"),
+    /** What a voter signs in a census. */
+    CENSUS_BALLOT("murmur 2026 v1 census ballot"),
+    /** The places that the asker of a census has counted. */
+    CENSUS_RECEIPT("murmur 2026 v1 census receipt"),
     /** The TLS key of an agent of the ledger. */
     LEDGER_KEY("murmur 2026 v1 ledger key");
 
