@@ -15,6 +15,7 @@ import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.Passports;
 import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.Republisher;
+import io.murmur.hierarchical.voting.chain.SupportSurvey;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
@@ -56,6 +57,7 @@ final class ChainFollower {
     private @Nullable Chain chain;
     private @Nullable NextEpoch nextEpoch;
     private @Nullable Voter voter;
+    private @Nullable SupportSurvey survey;
     private long version;
 
     /**
@@ -118,6 +120,13 @@ final class ChainFollower {
 
     Republisher republisher() {
         return republisher;
+    }
+
+    SupportSurvey survey() {
+        if (survey == null) {
+            survey = new SupportSurvey(local, own, epochs, passports);
+        }
+        return survey;
     }
 
     OldEntries oldEntries() {

@@ -16,6 +16,7 @@ import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.Passports;
 import io.murmur.hierarchical.voting.chain.QuestionEntry;
 import io.murmur.hierarchical.voting.chain.Questions;
+import io.murmur.hierarchical.voting.chain.SupportSurvey;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
@@ -187,6 +188,10 @@ public final class Decisions {
             onEvidenceEntry(entry);
         } else if (name.equals(DecisionNames.VOTER) && voter != null) {
             voter.onAddressEntry(entry.owner(), Bytes.of(entry.value()));
+        } else if (name.equals(DecisionNames.SUPPORT_REQUEST)) {
+            survey().onRequest(entry);
+        } else if (name.equals(DecisionNames.SUPPORT)) {
+            follower.onChange();
         } else {
             onPassportOrRevocation(name, entry);
         }
@@ -301,6 +306,11 @@ public final class Decisions {
     /** Returns the key under which this agent publishes an epoch. */
     public byte[] epochKey(Epoch epoch) {
         return DecisionNames.key(identity, DecisionNames.epoch(epoch));
+    }
+
+    /** Returns the survey of the voters' support for the weight rule with factors. */
+    public SupportSurvey survey() {
+        return follower.survey();
     }
 
     /** Returns a counter that changes whenever {@link #view} does. */

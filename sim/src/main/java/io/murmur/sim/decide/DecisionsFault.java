@@ -1,5 +1,6 @@
 package io.murmur.sim.decide;
 
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import java.util.List;
 
 /** A fault injected into a {@link DecisionsRun}. Agents are identified by index. */
@@ -22,8 +23,12 @@ public sealed interface DecisionsFault {
     /** The wall clocks of agents are ahead, or behind if the offset is negative. */
     record Clock(TimeSpan span, List<Integer> agents, long aheadNanos) implements DecisionsFault {}
 
-    /** The authority names these agents as the voters. */
-    record Replace(long atNanos, List<Integer> agents) implements DecisionsFault {
+    /** The authority names these agents as the voters. With factors, it first waits for the support of those that vote already. */
+    record Replace(long atNanos, List<Integer> agents, FactorRule factors) implements DecisionsFault {
+        public Replace(long atNanos, List<Integer> agents) {
+            this(atNanos, agents, FactorRule.NONE);
+        }
+
         @Override
         public TimeSpan span() {
             return new TimeSpan(atNanos, atNanos + 1);

@@ -56,7 +56,8 @@ final class DecisionsFaultInjector {
                         span,
                         () -> each(agents, agent -> agent.shiftClock(aheadNanos)),
                         () -> each(agents, agent -> agent.shiftClock(-aheadNanos)));
-            case Replace(long atNanos, List<Integer> agents) -> time.after(atNanos, () -> authority.name(agents));
+            case Replace replace ->
+                time.after(replace.atNanos(), () -> authority.replace(replace.agents(), replace.factors()));
             case Fork fork -> schedule(fork);
         }
     }

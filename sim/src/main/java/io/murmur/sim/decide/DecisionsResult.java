@@ -1,6 +1,7 @@
 package io.murmur.sim.decide;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The result of a {@link DecisionsRun}.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param refused the number that they rejected
  * @param results the number that got a result
  * @param blocks the length of the chain
+ * @param weights each voter's final percentage of the weight, by name; empty unless the rule has factors
  */
 public record DecisionsResult(
         DecisionsPlan plan,
@@ -19,6 +21,7 @@ public record DecisionsResult(
         int refused,
         int results,
         long blocks,
+        Map<String, Double> weights,
         int rounds,
         double seconds,
         double datagrams,

@@ -79,7 +79,9 @@ public final class DecisionsRun {
         time.after(plan.calmNanos() + 1, () -> time.retry(POLL_NANOS, this::settle));
         time.run(() -> isSettled || !oneResult.violations().isEmpty(), startNanos + plan.calmNanos() + GRACE_NANOS);
         List<String> found = isSettled || !oneResult.violations().isEmpty() ? oneResult.violations() : unsettled();
-        return Stream.concat(found.stream(), workload.violations().stream()).toList();
+        return Stream.of(found, workload.violations(), new WeightChecker(swarm).violations())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private void found() {
@@ -141,6 +143,7 @@ public final class DecisionsRun {
                 workload.refused(),
                 oneResult.results(),
                 oneResult.blocks(),
+                new WeightChecker(swarm).shares(),
                 rounds,
                 (time.nowNanos() - startNanos) / (double) SECOND,
                 swarm.datagrams() / (double) plan.agents(),

@@ -1,9 +1,11 @@
 package io.murmur.sim.decide;
 
+import io.murmur.hierarchical.voting.chain.SupportSurvey;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -22,14 +24,44 @@ final class SimulatedAuthority {
         this.seed = Hash.of(seed, 0, 0, 0);
     }
 
+    /** Names the next voters, once those that a survey reaches support the factors. */
+    void replace(List<Integer> voters, FactorRule factors) {
+        if (factors.terms().isEmpty()) {
+            name(voters);
+            return;
+        }
+        swarm.time().retry(Timeline.SECOND, () -> {
+            boolean isSupported = swarm.checked()
+                    .findFirst()
+                    .filter(agent -> isSupported(voters, agent))
+                    .isPresent();
+            if (isSupported) {
+                name(voters, WeightRule.FACTORS, factors);
+            }
+            return isSupported;
+        });
+    }
+
+    private boolean isSupported(List<Integer> voters, DecidingAgent through) {
+        SupportSurvey survey = through.decisions().survey();
+        through.input(agent -> agent.put(swarm.nowNanos(), survey.requestKey(), survey.request(), Scope.SWARM));
+        return voters.stream()
+                .map(IdealSignatures::key)
+                .noneMatch(survey.responses().missing()::contains);
+    }
+
     /** Names the first voters, or the next ones. */
     void name(List<Integer> voters) {
+        name(voters, WeightRule.BALANCED, FactorRule.NONE);
+    }
+
+    private void name(List<Integer> voters, WeightRule rule, FactorRule factors) {
         List<Nominee> nominees = voters.stream()
                 .map(voter -> new Nominee(IdealSignatures.key(voter), 1, "principal " + voter))
                 .toList();
         Epoch before = last;
-        Epoch next = Epoch.named(
-                before, swarm.nowNanos() / Timeline.MILLI, seed, WeightRule.BALANCED, nominees, swarm.hasher());
+        Epoch next =
+                Epoch.named(before, swarm.nowNanos() / Timeline.MILLI, seed, rule, factors, nominees, swarm.hasher());
         last = next;
         Bytes signature =
                 swarm.signatures().of(DecisionsSwarm.AUTHORITY).sign(SignedEpoch.subject(next, swarm.hasher()));

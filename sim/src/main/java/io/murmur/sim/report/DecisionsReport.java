@@ -27,6 +27,7 @@ public record DecisionsReport(List<DecisionsResult> results, LongFunction<String
                 results.stream().filter(result -> !result.isPassed()).toList();
         if (results.size() == 1) {
             printTroubles(out, first);
+            printWeights(out, first);
             out.printf(
                     Locale.ROOT,
                     "took         %.2f s of virtual time, %,.0f datagrams per agent%n",
@@ -61,6 +62,15 @@ public record DecisionsReport(List<DecisionsResult> results, LongFunction<String
         }
         VotingReport.printViolations(out, first);
         VotingReport.printReplay(out, replay.apply(first.plan().seed()));
+    }
+
+    private static void printWeights(PrintWriter out, DecisionsResult result) {
+        if (!result.weights().isEmpty()) {
+            String shares = result.weights().entrySet().stream()
+                    .map(voter -> String.format(Locale.ROOT, "%s %.1f %%", voter.getKey(), voter.getValue()))
+                    .collect(Collectors.joining(", "));
+            out.printf("weights      %s%n", shares);
+        }
     }
 
     private static void printTroubles(PrintWriter out, DecisionsResult result) {

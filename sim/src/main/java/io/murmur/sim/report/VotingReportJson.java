@@ -70,6 +70,9 @@ public record VotingReportJson(
                 .put("observers", result.plan().observers());
         node.put("byzantine", 0).put("lies", "").put("seed", result.plan().seed());
         node.putPOJO("troubles", DecisionsReport.troubles(result));
+        if (!result.weights().isEmpty()) {
+            node.putPOJO("weights", result.weights());
+        }
         node.put("questions", result.questions()).put("refused", result.refused());
         return node.put("results", result.results()).put("blocks", result.blocks());
     }

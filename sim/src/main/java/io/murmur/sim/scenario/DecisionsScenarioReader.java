@@ -4,6 +4,7 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.chain.DecisionSettings;
 import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.sim.decide.DecisionsFault;
 import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.QuestionBatch;
@@ -33,6 +34,7 @@ public final class DecisionsScenarioReader {
             "cancel-in-a-partition",
             "former-voters",
             "clocks-ahead",
+            "weight-factors",
             "flood",
             "forgotten-result");
 
@@ -159,11 +161,17 @@ public final class DecisionsScenarioReader {
                         span(section),
                         agents(section),
                         section.nanos("ahead", 0, LONGEST) - section.nanos("behind", 0, LONGEST));
-            case "replace" -> new DecisionsFault.Replace(section.nanos("at", 0, LONGEST), agents(section));
+            case "replace" ->
+                new DecisionsFault.Replace(section.nanos("at", 0, LONGEST), agents(section), factors(section));
             default -> new DecisionsFault.Fork(ending(section), agents(section), copy(section));
         };
         section.end();
         return fault;
+    }
+
+    private static FactorRule factors(Section section) {
+        List<String> terms = section.names("factors");
+        return terms.isEmpty() ? FactorRule.NONE : FactorRule.parse(terms);
     }
 
     private static TimeSpan span(Section section) {

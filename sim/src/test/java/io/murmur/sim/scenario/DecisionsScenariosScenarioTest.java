@@ -10,6 +10,7 @@ import io.murmur.sim.decide.DecisionsRun;
 import io.murmur.sim.decide.TroubleKind;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -100,6 +101,15 @@ class DecisionsScenariosScenarioTest {
     @Test
     void everyQuestionGetsOneResultInATree() {
         assertAllPass("mixed-troubles-in-a-tree", CAMPAIGN_RUNS / 100);
+    }
+
+    @Test
+    void aVoterThatIsDownLosesWeightUnderFactors() {
+        Map<String, Double> weights =
+                assertAllPass("weight-factors", 1).getFirst().weights();
+        assertEquals(7, weights.size());
+        weights.forEach(
+                (voter, percent) -> assertTrue(voter.equals("v6") ? percent < 10 : percent > 14.3, weights::toString));
     }
 
     /** No protocol survives this, so it shows that the checker detects a second result. */

@@ -29,6 +29,8 @@ public enum Domain {
     QUESTION("murmur 2026 v1 question"),
     /** The voters of an epoch. */
     EPOCH("murmur 2026 v1 epoch"),
+    /** An agent's statement that it supports a weight rule, without its signature. */
+    SUPPORT("murmur 2026 v1 support"),
     /** A block of decided results. */
     BLOCK("murmur 2026 v1 block"),
     /** What a voter signs. */

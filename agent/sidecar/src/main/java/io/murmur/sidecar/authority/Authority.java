@@ -7,6 +7,7 @@ import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.protocol.merkle.Hash;
@@ -126,15 +127,16 @@ public final class Authority {
      * Creates and signs an epoch whose voters are the holders of these passports.
      *
      * @param rule how weights are derived from stake and behaviour
+     * @param factors {@link FactorRule#NONE} unless the rule has factors
      * @param previous the epoch to replace; null for the first
      */
-    public SignedEpoch found(List<Passport> passports, WeightRule rule, @Nullable Epoch previous) {
+    public SignedEpoch found(List<Passport> passports, WeightRule rule, FactorRule factors, @Nullable Epoch previous) {
         byte[] seed = new byte[Hash.BYTES];
         random.nextBytes(seed);
         List<Nominee> nominees = passports.stream()
                 .map(passport -> new Nominee(passport.key(), passport.weight(), passport.principal()))
                 .toList();
-        Epoch epoch = Epoch.named(previous, clock.millis(), Hash.read(seed, 0), rule, nominees, hasher);
+        Epoch epoch = Epoch.named(previous, clock.millis(), Hash.read(seed, 0), rule, factors, nominees, hasher);
         return sign(epoch);
     }
 }

@@ -4,6 +4,7 @@ import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
+import io.murmur.hierarchical.voting.epoch.Support;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.EquivocationProof;
@@ -25,6 +26,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +99,13 @@ public final class SwarmFile<T> {
             "The first voters of a swarm, signed by its authority.",
             SignedEpoch::encode,
             SignedEpoch::read);
+
+    /** The statements of agents that support the weight rule with factors. */
+    public static final SwarmFile<List<Support>> SUPPORT = new SwarmFile<>(
+            "SUPPORT",
+            "Agents that support weight factors. To use it: murmur ca found --support FILE",
+            statements -> Support.encode(statements),
+            (bytes, hasher) -> Support.read(bytes));
 
     /** The result of a question, with its proof. */
     public static final SwarmFile<DecisionProof> CERTIFICATE = new SwarmFile<>(

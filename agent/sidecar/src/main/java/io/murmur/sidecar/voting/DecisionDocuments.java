@@ -1,5 +1,7 @@
 package io.murmur.sidecar.voting;
 
+import io.murmur.sidecar.voting.FactorDocuments.FactorRuleDocument;
+import io.murmur.sidecar.voting.FactorDocuments.FactorScoreDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -85,12 +87,14 @@ public final class DecisionDocuments {
      * @param voters all that the authority appointed, including those that have lost their vote
      * @param history penalties, revocations and reinstatements, newest first
      * @param hasQuorum whether the reachable voters hold a quorum; absent if this agent cannot know
+     * @param rule absent unless the weight rule has factors
      */
     public record VotersDocument(
             @Nullable EpochDocument epoch,
             List<VoterDocument> voters,
             List<VoterChangeDocument> history,
-            @Nullable Boolean hasQuorum) {}
+            @Nullable Boolean hasQuorum,
+            @Nullable FactorRuleDocument rule) {}
 
     /**
      * One voter.
@@ -105,6 +109,7 @@ public final class DecisionDocuments {
      *     if only the authority can restore it
      * @param revoked whether the authority has revoked its passport
      * @param reachable whether it is a live member; absent if this agent cannot know, as for a voter in another group
+     * @param scores one for each factor; absent unless the weight rule has factors
      */
     public record VoterDocument(
             String id,
@@ -115,7 +120,8 @@ public final class DecisionDocuments {
             int presence,
             @Nullable Long backMillis,
             boolean revoked,
-            @Nullable Boolean reachable) {}
+            @Nullable Boolean reachable,
+            @Nullable List<FactorScoreDocument> scores) {}
 
     /**
      * One change of a voter's standing.

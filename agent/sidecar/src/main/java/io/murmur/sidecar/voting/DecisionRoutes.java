@@ -32,19 +32,26 @@ import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.voting.FactorDocuments.SupportDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The routes for questions and voters. */
-public record DecisionRoutes(QuestionRequests questions, VoterRequests voters) implements Feature {
+public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, SupportRequests support)
+        implements Feature {
     public static DecisionRoutes of(Node node, Entries entries) {
-        return new DecisionRoutes(new QuestionRequests(node, entries), new VoterRequests(node, entries));
+        return new DecisionRoutes(
+                new QuestionRequests(node, entries),
+                new VoterRequests(node, entries),
+                new SupportRequests(node, entries));
     }
 
     @Override
     public List<Route> routes() {
-        return Stream.of(questionRoutes(), voterRoutes()).flatMap(List::stream).toList();
+        return Stream.of(questionRoutes(), voterRoutes(), supportRoutes())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private List<Route> questionRoutes() {
@@ -114,6 +121,18 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters) i
                         .responds(EpochDocument.class)
                         .writesEntries()
                         .problems(NO_AUTHORITY, FORGED, FOUNDED));
+    }
+
+    private List<Route> supportRoutes() {
+        return List.of(Route.post(
+                        "/v1/epoch/support",
+                        request -> ApiResponse.json(200, support.collect(request.duration(WAIT), request.creation())))
+                .role(AccessRole.ADMIN)
+                .summary("Collects the voters' signed support for weight factors, for the authority.")
+                .parameters(WAIT)
+                .responds(SupportDocument.class)
+                .writesEntries()
+                .problems(NO_AUTHORITY, NOT_RUNNING));
     }
 
     private static String id(ApiRequest request) throws ApiException {

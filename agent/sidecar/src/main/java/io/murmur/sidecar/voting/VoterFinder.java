@@ -1,10 +1,14 @@
 package io.murmur.sidecar.voting;
 
 import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.epoch.BaseWeights;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.Standing;
+import io.murmur.hierarchical.voting.factor.Conduct;
+import io.murmur.hierarchical.voting.factor.Factor;
+import io.murmur.hierarchical.voting.factor.Term;
 import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
@@ -16,10 +20,14 @@ import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.voting.DecisionDocuments.VoterChangeDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.voting.FactorDocuments.FactorDocument;
+import io.murmur.sidecar.voting.FactorDocuments.FactorRuleDocument;
+import io.murmur.sidecar.voting.FactorDocuments.FactorScoreDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +49,44 @@ record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boo
 
     VotersDocument describe() {
         SignedEpoch founding = view.currentEpoch();
+        if (founding == null) {
+            return new VotersDocument(null, List.of(), List.of(), null, null);
+        }
+        Epoch epoch = founding.epoch();
+        Conduct conduct = view.conduct(epoch);
+        List<Term> terms = epoch.factors().terms();
+        List<int[]> measured =
+                terms.stream().map(term -> conduct.measure(term.factor())).toList();
         return new VotersDocument(
                 QuestionFinder.epoch(view),
-                founding == null
-                        ? List.of()
-                        : founding.epoch().voters().stream().map(this::voter).toList(),
+                IntStream.range(0, epoch.voters().size())
+                        .mapToObj(voter -> voter(
+                                epoch.voters().get(voter), terms.isEmpty() ? null : scores(epoch, voter, measured)))
+                        .toList(),
                 history(),
-                founding == null ? null : QuorumTrouble.hasQuorum(founding.epoch(), swarm, isStalled));
+                QuorumTrouble.hasQuorum(epoch, swarm, isStalled),
+                terms.isEmpty() ? null : rule(epoch));
+    }
+
+    private static FactorRuleDocument rule(Epoch epoch) {
+        return new FactorRuleDocument(
+                epoch.factors().terms().stream()
+                        .map(term -> new FactorDocument(term.factor().word(), term.percent(), term.halfLife()))
+                        .toList(),
+                Math.round(100_000 * BaseWeights.deductible(epoch)) / 1_000.0);
+    }
+
+    private static List<FactorScoreDocument> scores(Epoch epoch, int index, List<int[]> measured) {
+        EpochVoter voter = epoch.voters().get(index);
+        List<FactorScoreDocument> scores = new ArrayList<>();
+        for (int term = 0; term < measured.size(); term++) {
+            int value = measured.get(term)[index];
+            scores.add(new FactorScoreDocument(
+                    epoch.factors().terms().get(term).factor().word(),
+                    100.0 * voter.standing().scores().get(term) / Factor.FULL,
+                    value == Conduct.UNKNOWN || voter.weight() == 0 ? null : 100.0 * value / Factor.FULL));
+        }
+        return scores;
     }
 
     private static double stake(Standing standing) {
@@ -67,7 +106,7 @@ record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boo
         return member == null ? null : member.name();
     }
 
-    private VoterDocument voter(EpochVoter voter) {
+    private VoterDocument voter(EpochVoter voter, @Nullable List<FactorScoreDocument> scores) {
         Standing standing = voter.standing();
         boolean isRevoked = standing.backMillis() == Standing.NEVER;
         return new VoterDocument(
@@ -79,7 +118,8 @@ record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boo
                 percent(standing.presence()),
                 standing.isBarred() && !isRevoked ? standing.backMillis() : null,
                 isRevoked,
-                QuorumTrouble.reachable(voter, swarm, isStalled));
+                QuorumTrouble.reachable(voter, swarm, isStalled),
+                scores);
     }
 
     /** Compares each reweighted epoch with its predecessor, which has the same voters. */

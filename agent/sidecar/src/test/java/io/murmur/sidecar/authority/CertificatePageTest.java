@@ -8,6 +8,7 @@ import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.QuorumLevel;
 import io.murmur.hierarchical.voting.epoch.Standing;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.hierarchical.voting.proof.CertificateCheck.Verification;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
@@ -129,6 +130,13 @@ class CertificatePageTest {
                         -1,
                         voter > 0 && random.nextInt(8) == 0 ? Standing.NEVER : 0))
                 .toList();
+        if (random.nextInt(3) == 0) {
+            List<Standing> scored = standings.stream()
+                    .map(each -> each.withScores(List.of(each.presence(), each.honesty())))
+                    .toList();
+            FactorRule factors = FactorRule.parse(List.of("speed=45", "honesty=55:1h"));
+            return signed.epoch(before, WeightRule.FACTORS, factors, QuorumLevel.TWO_THIRDS, scored);
+        }
         WeightRule rule = random.nextInt(4) == 0 ? WeightRule.STAKE : WeightRule.BALANCED;
         return signed.epoch(before, rule, List.of(QuorumLevel.values()).get(random.nextInt(3)), standings);
     }

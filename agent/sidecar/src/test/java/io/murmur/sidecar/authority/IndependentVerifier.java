@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.zip.CRC32;
 import org.bouncycastle.crypto.digests.Blake3Digest;
@@ -36,7 +37,8 @@ final class IndependentVerifier {
     /** The intermediate values of the last check, by their names in the page's example. */
     final Map<String, String> values = new LinkedHashMap<>();
 
-    private record Voter(String key, int principal, long stake, long honesty, long presence, boolean isActive) {}
+    private record Voter(
+            String key, int principal, long stake, long honesty, long presence, boolean isActive, long penalty) {}
 
     private record Epoch(
             long number, String previous, String hash, List<Voter> voters, List<Long> weights, long quorum) {}
@@ -121,14 +123,15 @@ final class IndependentVerifier {
         String previous = hex(in, 32);
         hex(in, 32);
         int rule = u8(in);
+        List<Integer> percents = rule == 3 ? percents(in) : List.of();
         int level = u8(in);
         List<Voter> voters = new ArrayList<>();
         for (int left = u16(in); left > 0; left--) {
-            Voter voter = voter(in);
+            Voter voter = voter(in, percents);
             require(voters.isEmpty() || voters.getLast().key.compareTo(voter.key) < 0);
             voters.add(voter);
         }
-        require((rule == 1 || rule == 2) && level <= 2 && voters.size() <= 1_024 && !in.hasRemaining());
+        require(rule >= 1 && rule <= 3 && level <= 2 && voters.size() <= 1_024 && !in.hasRemaining());
         List<Long> weights = weights(voters, rule);
         long total = weights.stream().mapToLong(weight -> weight).sum();
         long part = level == 0 ? (2 * total + 2) / 3 : level == 1 ? (3 * total + 3) / 4 : (82 * total + 99) / 100;
@@ -138,7 +141,21 @@ final class IndependentVerifier {
         return new Epoch(number, previous, note("epoch hash", hash("epoch", bytes)), voters, weights, quorum);
     }
 
-    private static Voter voter(ByteBuffer in) {
+    private static List<Integer> percents(ByteBuffer in) {
+        List<Integer> percents = new ArrayList<>();
+        int last = 0;
+        for (int left = u8(in); left > 0; left--) {
+            int factor = u8(in);
+            percents.add(u8(in));
+            int hours = u16(in);
+            require(factor > last && factor <= 8 && percents.getLast() > 0 && hours > 0 && hours <= 8_784);
+            last = factor;
+        }
+        require(last > 0 && percents.stream().mapToInt(percent -> percent).sum() <= 100);
+        return percents;
+    }
+
+    private static Voter voter(ByteBuffer in, List<Integer> percents) {
         String key = hex(in, 32);
         int principal = u16(in);
         int stake = u32(in);
@@ -147,7 +164,13 @@ final class IndependentVerifier {
         hex(in, 4);
         long barred = in.getLong();
         require(honesty <= 1_000 && presence <= 1_000 && barred >= 0);
-        return new Voter(key, principal, stake, honesty, presence, stake > 0 && barred == 0);
+        long penalty = 0;
+        for (long percent : percents) {
+            int score = u16(in);
+            require(score <= 1_000);
+            penalty += percent * (1_000 - score);
+        }
+        return new Voter(key, principal, stake, honesty, presence, stake > 0 && barred == 0, penalty);
     }
 
     private List<Long> weights(List<Voter> voters, int rule) {
@@ -157,11 +180,16 @@ final class IndependentVerifier {
             long balanced = part(400_000, voter, active, Voter::stake)
                     + part(400_000, voter, active, Voter::honesty)
                     + part(200_000, voter, active, Voter::presence);
-            shares.put(voter, rule == 1 ? voter.stake : balanced);
+            shares.put(voter, rule != 2 ? voter.stake : balanced);
         }
         note("shares of the active voters", shares.values());
         if (rule == 2) {
             cap(shares);
+        } else if (rule == 3) {
+            scale(shares, 1_000_000_000);
+            cap(shares);
+            scale(shares, 100_000);
+            deduct(shares);
         }
         long divisor = shares.values().stream()
                 .map(BigInteger::valueOf)
@@ -171,6 +199,41 @@ final class IndependentVerifier {
         return voters.stream()
                 .map(voter -> shares.getOrDefault(voter, 0L) / divisor)
                 .toList();
+    }
+
+    private static long sum(Map<Voter, Long> shares) {
+        return shares.values().stream().mapToLong(share -> share).sum();
+    }
+
+    private static void scale(Map<Voter, Long> shares, long to) {
+        shares.replaceAll((_, share) -> Math.max(1, share));
+        long divisor = shares.values().stream()
+                .map(BigInteger::valueOf)
+                .reduce(BigInteger.ZERO, BigInteger::gcd)
+                .longValue();
+        shares.replaceAll((_, share) -> share / divisor);
+        long sum = sum(shares);
+        shares.replaceAll((_, share) -> sum <= to ? share * (to / sum) : Math.max(1, share * to / sum));
+    }
+
+    private static void deduct(Map<Voter, Long> shares) {
+        long total = sum(shares);
+        long least = shares.keySet().stream().mapToLong(Voter::penalty).min().orElse(0);
+        Map<Voter, Long> claims = new HashMap<>();
+        TreeSet<Long> sums = new TreeSet<>(Set.of(0L));
+        shares.forEach((voter, share) -> {
+            claims.put(voter, share * (voter.penalty - least) / 100_000);
+            sums.addAll(sums.stream()
+                    .map(sum -> sum + share)
+                    .filter(sum -> 3 * sum < total)
+                    .toList());
+        });
+        long claimed = sum(claims);
+        long limit = total - 3 * sums.last() - 1;
+        shares.replaceAll((voter, share) -> {
+            long claim = claims.getOrDefault(voter, 0L);
+            return Math.max(1, share - (claimed > limit ? claim * limit / claimed : claim));
+        });
     }
 
     private static long part(long whole, Voter voter, List<Voter> active, ToLongFunction<Voter> value) {

@@ -12,6 +12,7 @@ import io.murmur.hierarchical.voting.epoch.QuorumLevel;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.Standing;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
@@ -59,12 +60,17 @@ final class SignedRecords {
     }
 
     Epoch epoch(@Nullable Epoch before, WeightRule rule, QuorumLevel level, List<Standing> standings) {
+        return epoch(before, rule, FactorRule.NONE, level, standings);
+    }
+
+    Epoch epoch(
+            @Nullable Epoch before, WeightRule rule, FactorRule factors, QuorumLevel level, List<Standing> standings) {
         List<EpochVoter> listed = IntStream.range(0, voters.size())
                 .mapToObj(voter -> new EpochVoter(voters.get(voter).publicKey(), 0, standings.get(voter)))
                 .toList();
         int number = before == null ? 0 : before.number() + 1;
         Hash previous = before == null ? Hash.ZERO : before.hash();
-        Epoch unweighted = new Epoch(number, MILLIS, previous, Hash.ZERO, rule, level, listed, Hash.ZERO);
+        Epoch unweighted = new Epoch(number, MILLIS, previous, Hash.ZERO, rule, factors, level, listed, Hash.ZERO);
         return Objects.requireNonNull(Epoch.read(unweighted.encode(), hasher));
     }
 

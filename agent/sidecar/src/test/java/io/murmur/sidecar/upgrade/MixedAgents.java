@@ -48,8 +48,15 @@ final class MixedAgents implements AutoCloseable {
     private final Map<Integer, Sidecar> current = new TreeMap<>();
     private final Map<Integer, Program> old = new HashMap<>();
 
+    private String authority = "";
+
     MixedAgents(Path folder) {
         this.folder = folder;
+    }
+
+    /** Gives an authority's public key to the agents that start from now on. */
+    void trust(Path key) {
+        authority = key.toString();
     }
 
     /** Returns the class path of release 0.2, which {@code .ci/run} builds, or skips the test. */
@@ -68,7 +75,7 @@ final class MixedAgents implements AutoCloseable {
         return """
                 {swarm: {topology: %1$s}, tree: {groupMax: 4, groupMin: 2, report: 500ms},
                  agent: {name: a%2$d, bind: '127.0.0.1:%3$d', join: ['127.0.0.1:%4$d'], tags: {host: a%2$d}},
-                 api: {bind: '127.0.0.1:%5$d'}, store: {dataDir: '%6$s'},
+                 api: {bind: '127.0.0.1:%5$d'}, store: {dataDir: '%6$s'}, security: {authority: '%7$s'},
                  services: {register: [{name: web, port: 80}]}}
                 """.formatted(
                         topology,
@@ -76,7 +83,8 @@ final class MixedAgents implements AutoCloseable {
                         ports.get(2 * agent),
                         ports.get(2 * seed),
                         ports.get(2 * agent + 1),
-                        folder.resolve("data-" + agent));
+                        folder.resolve("data-" + agent),
+                        authority);
     }
 
     /** Starts an agent of this release, and waits until it is ready. */

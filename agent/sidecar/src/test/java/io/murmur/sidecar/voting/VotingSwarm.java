@@ -33,6 +33,7 @@ public final class VotingSwarm implements AutoCloseable {
     private final Topology topology;
     private final TestSwarm swarm = new TestSwarm();
     private final @Nullable Sidecar[] agents;
+    private String handlers = "";
     private final Object changed = new Object();
 
     VotingSwarm(Path folder, int agents) {
@@ -46,6 +47,11 @@ public final class VotingSwarm implements AutoCloseable {
         this.agents = new @Nullable Sidecar[agents];
 
         succeed("ca", "init", "--out=" + folder);
+    }
+
+    /** Sets the handlers of the agents that start from now on. */
+    void handlers(String list) {
+        handlers = list;
     }
 
     Path authorityFile() {
@@ -161,8 +167,9 @@ public final class VotingSwarm implements AutoCloseable {
     }
 
     private String settings(int agent) {
-        return "{agent: {name: agent-%d}, security: {authority: '%s', passport: '%s'}, store: {dataDir: '%s'}}"
-                .formatted(agent, authorityFile(), passport(agent), store(agent));
+        return ("{agent: {name: agent-%d}, security: {authority: '%s', passport: '%s'}, store: {dataDir: '%s'},"
+                        + " events: {handlers: [%s]}}")
+                .formatted(agent, authorityFile(), passport(agent), store(agent), handlers);
     }
 
     private Stream<Sidecar> running() {

@@ -74,7 +74,7 @@ public final class VoterSet {
      *
      * @param seed fixed for the epoch, and unknown before it
      */
-    int[] proposers(Hash seed, long height) {
+    public int[] proposers(Hash seed, long height) {
         double[] keys = new double[weights.length];
         for (int voter = 0; voter < keys.length; voter++) {
             long random = SplitMix64.next(SplitMix64.next(seed.prefix() ^ SplitMix64.next(height)) + voter);

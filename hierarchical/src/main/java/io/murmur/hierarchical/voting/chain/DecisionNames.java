@@ -28,6 +28,12 @@ public final class DecisionNames {
     /** A voter's address, for voters in other groups. */
     public static final String VOTER = "murmur/voter";
 
+    /** A voter's statement that it supports the weight rule with factors. */
+    public static final String SUPPORT = "murmur/support";
+
+    /** A request for such statements. */
+    public static final String SUPPORT_REQUEST = "murmur/support-request";
+
     /** The passport of the key's owner. */
     static final String PASSPORT = "murmur/passport";
 

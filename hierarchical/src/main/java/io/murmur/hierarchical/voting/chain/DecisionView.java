@@ -1,9 +1,12 @@
 package io.murmur.hierarchical.voting.chain;
 
+import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Reweighting;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
+import io.murmur.hierarchical.voting.factor.Conduct;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.Ballot;
 import io.murmur.hierarchical.voting.proof.Certificate;
@@ -14,6 +17,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +74,17 @@ public record DecisionView(
         SignedEpoch now = currentEpoch();
         StartedEpoch named = now == null ? null : epochs.get(now.epoch().naming() * Epoch.CHANGES_MAX);
         return named == null ? null : named.signedEpoch().epoch();
+    }
+
+    /** Returns what the retained blocks of an epoch show of its voters. */
+    public Conduct conduct(Epoch epoch) {
+        List<Block> blocks = certificates.values().stream()
+                .map(Certificate::block)
+                .filter(block -> block.epoch() == epoch.number())
+                .sorted(Comparator.comparingLong(Block::height).reversed())
+                .limit(Reweighting.BLOCKS)
+                .toList();
+        return new Conduct(epoch.voterSet(), epoch.seed(), blocks);
     }
 
     /** Returns the proof of an epoch for a third party; null if this agent lacks part of it. */

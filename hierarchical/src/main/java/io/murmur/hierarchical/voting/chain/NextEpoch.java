@@ -108,6 +108,9 @@ public final class NextEpoch {
     }
 
     private @Nullable Epoch derive(VoterReport report, long millis) {
+        if (!report.bars() && millis < chain.epoch().millis() + Reweighting.DAY_MILLIS) {
+            return null; // not due, whatever the blocks show
+        }
         List<Block> blocks = chain.blocks(Reweighting.BLOCKS);
         if (blocks == null) {
             return null;

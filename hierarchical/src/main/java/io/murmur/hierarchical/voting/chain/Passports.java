@@ -13,6 +13,7 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,15 @@ public final class Passports {
     /** Returns an agent's newest passport, even if it is expired or revoked; null if none is known. */
     public @Nullable Passport passport(Bytes publicKey) {
         return passports.get(publicKey);
+    }
+
+    /** Returns the public keys of the agents whose passports carry a vote, and are neither expired nor revoked. */
+    List<Bytes> eligible(long nowMillis) {
+        return passports.values().stream()
+                .filter(passport ->
+                        passport.votes() && nowMillis < passport.untilMillis() && !isRevoked(passport.key()))
+                .map(Passport::key)
+                .toList();
     }
 
     /** Returns the revocation in an entry if it is the one in effect for its agent; otherwise null. */

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.voting.epoch;
 
 import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     {@link Hash#ZERO} for the first
  * @param seed determines the order of proposers
  * @param rule computes weights from the voters' standings
+ * @param factors {@link FactorRule#NONE} unless the rule is {@link WeightRule#FACTORS}
  * @param level the share of the weight that is a quorum
  * @param voters by ascending public key; a voter is identified by its index in this list
  * @param hash covers all other components
@@ -33,6 +35,7 @@ public record Epoch(
         Hash previous,
         Hash seed,
         WeightRule rule,
+        FactorRule factors,
         QuorumLevel level,
         List<EpochVoter> voters,
         Hash hash) {
@@ -55,13 +58,30 @@ public record Epoch(
      */
     public static Epoch named(
             @Nullable Epoch before, long millis, Hash seed, WeightRule rule, List<Nominee> nominees, Hasher hasher) {
+        FactorRule factors = rule == WeightRule.FACTORS ? FactorRule.DEFAULT : FactorRule.NONE;
+        return named(before, millis, seed, rule, factors, nominees, hasher);
+    }
+
+    /** Creates an epoch with voters that the authority names, and these factors if the rule has any. */
+    public static Epoch named(
+            @Nullable Epoch before,
+            long millis,
+            Hash seed,
+            WeightRule rule,
+            FactorRule factors,
+            List<Nominee> nominees,
+            Hasher hasher) {
+        if ((rule == WeightRule.FACTORS) == factors.terms().isEmpty()) {
+            throw new IllegalArgumentException("the rule " + rule + " does not fit the factors [" + factors + "]");
+        }
         List<Nominee> sorted = nominees.stream()
                 .sorted((one, other) -> compare(one.key(), other.key()))
                 .toList();
         List<String> principals = sorted.stream().map(Nominee::principal).toList();
         int number = before == null ? 0 : (before.naming() + 1) * CHANGES_MAX;
         List<Standing> standings = sorted.stream()
-                .map(each -> Standing.named(principals.indexOf(each.principal()), each.votes(), number))
+                .map(each -> Standing.named(principals.indexOf(each.principal()), each.votes(), number)
+                        .withScores(factors.initialScores(before != null && before.voter(each.key()) < 0)))
                 .toList();
         Hash previous = before == null ? Hash.ZERO : before.hash;
         return of(
@@ -70,6 +90,7 @@ public record Epoch(
                 previous,
                 seed,
                 rule,
+                factors,
                 QuorumLevel.TWO_THIRDS,
                 sorted.stream().map(Nominee::key).toList(),
                 standings,
@@ -85,6 +106,7 @@ public record Epoch(
                 hash,
                 hasher.hash(Domain.EPOCH, drawn, 0, drawn.length),
                 rule,
+                factors,
                 next,
                 voters.stream().map(EpochVoter::key).toList(),
                 standings,
@@ -97,19 +119,20 @@ public record Epoch(
             Hash previous,
             Hash seed,
             WeightRule rule,
+            FactorRule factors,
             QuorumLevel level,
             List<Bytes> keys,
             List<Standing> standings,
             Hasher hasher) {
-        int[] weights = rule.weights(standings);
+        int[] weights = rule.weights(standings, factors);
         List<EpochVoter> voters = IntStream.range(0, keys.size())
                 .mapToObj(voter -> new EpochVoter(keys.get(voter), weights[voter], standings.get(voter)))
                 .toList();
-        Epoch unhashed = new Epoch(number, millis, previous, seed, rule, level, voters, Hash.ZERO);
+        Epoch unhashed = new Epoch(number, millis, previous, seed, rule, factors, level, voters, Hash.ZERO);
         VoterSet _ = unhashed.voterSet();
         byte[] bytes = unhashed.encode().toArray();
         Hash found = hasher.hash(Domain.EPOCH, bytes, 0, bytes.length);
-        return new Epoch(number, millis, previous, seed, rule, level, voters, found);
+        return new Epoch(number, millis, previous, seed, rule, factors, level, voters, found);
     }
 
     private static int compare(Bytes one, Bytes other) {
@@ -182,7 +205,11 @@ public record Epoch(
     public Bytes encode() {
         RecordWriter to = new RecordWriter();
         to.u8(FORMAT).u32(number).u64(millis).hash(previous).hash(seed);
-        to.u8(rule.number()).u8(level.number()).u16(voters.size());
+        to.u8(rule.number());
+        if (rule == WeightRule.FACTORS) {
+            factors.write(to);
+        }
+        to.u8(level.number()).u16(voters.size());
         for (EpochVoter voter : voters) {
             to.bytes(voter.key());
             voter.standing().write(to);
@@ -199,18 +226,19 @@ public record Epoch(
         Hash previous = from.hash();
         Hash seed = from.hash();
         WeightRule rule = from.known(WeightRule.of(from.u8()), WeightRule.STAKE);
+        FactorRule factors = rule == WeightRule.FACTORS ? FactorRule.read(from) : FactorRule.NONE;
         QuorumLevel level = from.known(QuorumLevel.of(from.u8()), QuorumLevel.TWO_THIRDS);
         int size = from.u16();
         from.check(number >= 0 && millis >= 0 && size > 0 && size <= VoterSet.MAX);
         List<Bytes> keys = new ArrayList<>();
         List<Standing> standings = from.list(size, each -> {
             keys.add(each.bytes(EpochVoter.KEY_BYTES));
-            return Standing.read(each);
+            return Standing.read(each, factors.terms().size());
         });
         boolean sorted = IntStream.range(1, keys.size()).allMatch(i -> compare(keys.get(i - 1), keys.get(i)) < 0);
-        boolean hasVotes = Arrays.stream(rule.weights(standings)).anyMatch(weight -> weight > 0);
+        boolean hasVotes = Arrays.stream(rule.weights(standings, factors)).anyMatch(weight -> weight > 0);
         return from.isComplete() && sorted && hasVotes
-                ? of(number, millis, previous, seed, rule, level, keys, standings, hasher)
+                ? of(number, millis, previous, seed, rule, factors, level, keys, standings, hasher)
                 : null;
     }
 }

@@ -3,6 +3,8 @@ package io.murmur.hierarchical.voting.epoch;
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.VoterReport;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.factor.Conduct;
+import io.murmur.hierarchical.voting.factor.Factor;
 import io.murmur.protocol.merkle.Hasher;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,28 +41,35 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
     @Nullable
     public Epoch next(VoterReport report, long millis) {
         VoterSet voters = now.voterSet();
-        int[] heard = Presence.of(voters, blocks);
+        int[] heard = conduct().measure(Factor.PRESENCE);
+        Rescoring rescoring = new Rescoring(now, conduct(), millis);
         List<Standing> standings = new ArrayList<>();
-        long accused = 0;
         for (int voter = 0; voter < voters.size(); voter++) {
             Standing before = now.voters().get(voter).standing();
-            Standing recovered = recovered(before, millis, heard == null ? before.presence() : heard[voter]);
-            if (report.accused().get(voter)) {
-                accused += voters.weight(voter);
-            }
-            standings.add(
-                    report.revoked().get(voter)
-                            ? barred(recovered, recovered.stake(), recovered.honesty(), Standing.NEVER)
-                            : report.accused().get(voter)
-                                    ? barred(recovered, recovered.stake() / 2, 0, millis + BARRED_MILLIS)
-                                    : recovered);
+            Standing recovered =
+                    recovered(before, millis, heard[voter] == Conduct.UNKNOWN ? before.presence() : heard[voter]);
+            Standing next = report.revoked().get(voter)
+                    ? barred(recovered, recovered.stake(), recovered.honesty(), Standing.NEVER)
+                    : report.accused().get(voter)
+                            ? barred(recovered, recovered.stake() / 2, 0, millis + BARRED_MILLIS)
+                            : recovered;
+            standings.add(next.withScores(rescoring.scores(voter, report)));
         }
+        long accused = report.accused().stream()
+                .filter(voter -> voter < voters.size())
+                .mapToLong(voters::weight)
+                .sum();
         QuorumLevel level = QuorumLevel.after(accused, voters.total());
         if (level.compareTo(now.level()) < 0) {
             level = isOld(millis) ? now.level().lower() : now.level();
         }
-        boolean hasVotes = Arrays.stream(now.rule().weights(standings)).anyMatch(weight -> weight > 0);
+        boolean hasVotes =
+                Arrays.stream(now.rule().weights(standings, now.factors())).anyMatch(weight -> weight > 0);
         return hasVotes ? withReachableQuorum(level, standings, millis) : null;
+    }
+
+    private Conduct conduct() {
+        return new Conduct(now.voterSet(), now.seed(), blocks);
     }
 
     /** Returns a voter's next standing, before any new penalty. */
@@ -105,7 +114,20 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
 
     /** Returns whether an epoch from {@link #next} is due: a voter is barred, or the weights differ after a day. */
     public boolean isDue(VoterReport report, Epoch next) {
-        return now.changes() < Epoch.CHANGES_MAX - 1 && (report.bars() || (isOld(next.millis()) && differs(next)));
+        return now.changes() < Epoch.CHANGES_MAX - 1
+                && (report.bars() || (isOld(next.millis()) && (differs(next) || isRescored(next))));
+    }
+
+    /**
+     * Returns whether a score has changed. Scores move in steps that {@link #differs} may never notice. A new epoch
+     * discards the blocks, so this waits until they show enough.
+     */
+    private boolean isRescored(Epoch next) {
+        return !scores(now).equals(scores(next)) && conduct().isRepresentative();
+    }
+
+    private static List<List<Integer>> scores(Epoch epoch) {
+        return epoch.voters().stream().map(voter -> voter.standing().scores()).toList();
     }
 
     /** Returns whether the quorum level differs, or a voter's share of the weight changes by more than a twentieth. */

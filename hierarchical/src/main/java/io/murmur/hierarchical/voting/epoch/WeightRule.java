@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.epoch;
 
+import io.murmur.hierarchical.voting.factor.Deductions;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -13,19 +15,30 @@ public enum WeightRule {
     /** Weight is proportional to stake. */
     STAKE(1) {
         @Override
-        long[] shares(List<Standing> voters) {
+        long[] shares(List<Standing> voters, FactorRule factors) {
             return voters.stream().mapToLong(Standing::stake).toArray();
         }
     },
     /** 40 % stake, 40 % honesty and 20 % presence, limited by {@link PrincipalCap}. */
     BALANCED(2) {
         @Override
-        long[] shares(List<Standing> voters) {
+        long[] shares(List<Standing> voters, FactorRule factors) {
             long[] shares = new long[voters.size()];
             add(shares, voters, Standing::stake, 40);
             add(shares, voters, Standing::honesty, 40);
             add(shares, voters, Standing::presence, 20);
             return PrincipalCap.of(voters).limit(shares);
+        }
+    },
+
+    /** {@link BaseWeights}, less bounded {@link Deductions} for the epoch's factors. Release 0.2 cannot read it. */
+    FACTORS(3) {
+        @Override
+        long[] shares(List<Standing> voters, FactorRule factors) {
+            long[] penalties = voters.stream()
+                    .mapToLong(voter -> factors.penalty(voter.scores()))
+                    .toArray();
+            return Deductions.apply(BaseWeights.of(voters), penalties);
         }
     };
 
@@ -41,7 +54,7 @@ public enum WeightRule {
     }
 
     /** Returns the relative weights of voters, all of which have a vote. */
-    abstract long[] shares(List<Standing> voters);
+    abstract long[] shares(List<Standing> voters, FactorRule factors);
 
     /** Adds the part of each share that one measure contributes. */
     private static void add(long[] shares, List<Standing> voters, ToIntFunction<Standing> measure, int percent) {
@@ -53,9 +66,9 @@ public enum WeightRule {
     }
 
     /** Returns the weights, reduced to lowest terms; 0 for voters without a vote. */
-    int[] weights(List<Standing> voters) {
+    int[] weights(List<Standing> voters, FactorRule factors) {
         List<Standing> voting = voters.stream().filter(WeightRule::votes).toList();
-        long[] shares = shares(voting);
+        long[] shares = shares(voting, factors);
         long divisor = Math.max(1, Arrays.stream(shares).reduce(0, WeightRule::commonDivisor));
         int[] weights = new int[voters.size()];
         int next = 0;
@@ -69,7 +82,7 @@ public enum WeightRule {
         return voter.stake() > 0 && !voter.isBarred();
     }
 
-    private static long commonDivisor(long one, long other) {
+    static long commonDivisor(long one, long other) {
         return other == 0 ? one : commonDivisor(other, one % other);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +42,7 @@ class WeightRuleProperties {
             @ForAll @IntRange(min = 1, max = 160) int voters,
             @ForAll @IntRange(min = 1, max = 30) int of) {
         List<Standing> standings = random(new Random(seed), voters, of);
-        int[] weights = WeightRule.BALANCED.weights(standings);
+        int[] weights = WeightRule.BALANCED.weights(standings, FactorRule.NONE);
         Map<Integer, Long> sums = new TreeMap<>();
         for (int i = 0; i < voters; i++) {
             assertEquals(standings.get(i).isBarred(), weights[i] == 0, "only barred voters have no vote");
@@ -64,7 +65,7 @@ class WeightRuleProperties {
                 standing(1, 1_000_000, 1_000, 1_000, 0),
                 standing(2, 1_000_000, 1_000, 1_000, 0),
                 standing(3, 1, 0, 0, 0));
-        assertArrayEquals(new int[4], WeightRule.BALANCED.weights(voters));
+        assertArrayEquals(new int[4], WeightRule.BALANCED.weights(voters, FactorRule.NONE));
     }
 
     @Test
@@ -75,8 +76,8 @@ class WeightRuleProperties {
                     .toList();
             int[] ones = new int[voters];
             Arrays.fill(ones, 1);
-            assertArrayEquals(ones, WeightRule.BALANCED.weights(equal));
-            assertArrayEquals(ones, WeightRule.STAKE.weights(equal));
+            assertArrayEquals(ones, WeightRule.BALANCED.weights(equal, FactorRule.NONE));
+            assertArrayEquals(ones, WeightRule.STAKE.weights(equal, FactorRule.NONE));
         }
     }
 
@@ -84,10 +85,10 @@ class WeightRuleProperties {
     void balancedWeightsCombineStakeHonestyAndPresence() {
         List<Standing> three = List.of(
                 standing(0, 2_000, 500, 1_000, 0), standing(1, 1_000, 1_000, 0, 0), standing(2, 1_000, 500, 1_000, 0));
-        int[] weights = WeightRule.BALANCED.weights(three);
+        int[] weights = WeightRule.BALANCED.weights(three, FactorRule.NONE);
         double total = Arrays.stream(weights).sum();
         assertEquals(0.4 * 0.5 + 0.4 * 0.25 + 0.2 * 0.5, weights[0] / total, 0.001);
         assertEquals(0.4 * 0.25 + 0.4 * 0.5, weights[1] / total, 0.001);
-        assertArrayEquals(new int[] {2, 1, 1}, WeightRule.STAKE.weights(three));
+        assertArrayEquals(new int[] {2, 1, 1}, WeightRule.STAKE.weights(three, FactorRule.NONE));
     }
 }

@@ -1,10 +1,12 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.epoch.BaseWeights;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -46,13 +49,8 @@ final class VoterSetCommands {
                 description = "The file of the current voters, which these replace. Omit it for the first voters.")
         private @Nullable Path current;
 
-        @Option(
-                names = "--weights",
-                paramLabel = "RULE",
-                description =
-                        "balanced: 40 %% by stake, 40 %% by honesty, 20 %% by presence, capped for each principal;"
-                                + " stake: by stake alone (default: ${DEFAULT-VALUE}).")
-        private WeightRule rule = WeightRule.BALANCED;
+        @Mixin
+        private WeightOptions weights = new WeightOptions();
 
         @Option(
                 names = "--out",
@@ -62,6 +60,7 @@ final class VoterSetCommands {
 
         @Override
         public Integer call() throws IOException {
+            FactorRule factors = weights.factors();
             Authority authority = authority();
             List<Passport> voters = voters(authority);
             if (voters.isEmpty()) {
@@ -74,8 +73,9 @@ final class VoterSetCommands {
                         "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
             }
             Path file = outFile != null ? outFile : Path.of(current == null ? "founding.epoch" : "next.epoch");
-            SignedEpoch founding =
-                    authority.found(voters, rule, current == null ? null : readPrevious(authority, current));
+            Epoch previous = current == null ? null : readPrevious(authority, current);
+            weights.requireSupport(voters, previous);
+            SignedEpoch founding = authority.found(voters, weights.rule(), factors, previous);
             try {
                 SwarmFile.FOUNDING.create(file, founding);
             } catch (FileAlreadyExistsException e) {
@@ -153,6 +153,11 @@ final class VoterSetCommands {
             table.print(out());
             out().println("a decision needs " + all.quorum() + " of the weight of " + all.total() + "; "
                     + tolerance(epoch.failuresTolerated()));
+            if (epoch.rule() == WeightRule.FACTORS) {
+                out().println("factors: " + epoch.factors());
+                out().println(FactorTable.limit(100 * BaseWeights.deductible(epoch)));
+                out().println("agents of release 0.2 will receive no further results");
+            }
             out().println("next, at any one agent: murmur found " + file);
         }
 

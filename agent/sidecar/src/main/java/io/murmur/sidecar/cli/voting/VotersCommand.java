@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
@@ -9,8 +10,10 @@ import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VoterChangeDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.voting.FactorDocuments.SupportDocument;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +28,19 @@ public final class VotersCommand extends ApiCommand {
             description = "Write the proof of this voter set, for `murmur ca checkpoint`.")
     private @Nullable Path out;
 
+    @Option(
+            names = "--support",
+            paramLabel = "FILE",
+            description = "Collect the voters' support for weight factors instead, for `murmur ca found --support`.")
+    private @Nullable Path support;
+
     @Override
     public Integer call() {
-        show(client().get("/v1/voters"), VotersDocument.class, VotersCommand::print);
+        if (support == null) {
+            show(client().get("/v1/voters"), VotersDocument.class, VotersCommand::print);
+        } else {
+            collectSupport(support);
+        }
         if (out != null) {
             OutputFile.write(
                     out,
@@ -41,24 +54,15 @@ public final class VotersCommand extends ApiCommand {
             out.println("there are no voters yet: see `murmur found`");
             return;
         }
-        Table table = new Table("VOTER", "ID", "WEIGHT", "STAKE", "HONESTY", "PRESENCE", "VOTE", "REACHABLE");
         List<VoterDocument> byName = known.voters().stream()
                 .sorted(Comparator.comparing(voter -> name(voter.name())))
                 .toList();
-        for (VoterDocument voter : byName) {
-            table.row(
-                    name(voter.name()),
-                    voter.id(),
-                    Integer.toString(voter.weight()),
-                    stake(voter.stake()),
-                    voter.honesty() + " %",
-                    voter.presence() + " %",
-                    vote(voter),
-                    yesOrNo(voter.reachable()));
-        }
-        table.print(out);
+        table(byName, known.rule() == null).print(out);
         out.println(VotingText.summary(known.epoch()));
         out.println("the reachable voters hold a quorum: " + yesOrNo(known.hasQuorum()));
+        if (known.rule() != null) {
+            FactorTable.print(known.rule(), byName, out);
+        }
         if (!known.history().isEmpty()) {
             Table history = new Table("TIME", "VOTER", "ID", "WHAT", "STAKE");
             for (VoterChangeDocument change : known.history()) {
@@ -71,6 +75,48 @@ public final class VotersCommand extends ApiCommand {
             }
             out.println();
             history.print(out);
+        }
+    }
+
+    /** Under a rule with factors, a table of scores replaces honesty and presence. */
+    private static Table table(List<VoterDocument> voters, boolean withConduct) {
+        Table table = withConduct
+                ? new Table("VOTER", "ID", "WEIGHT", "STAKE", "HONESTY", "PRESENCE", "VOTE", "REACHABLE")
+                : new Table("VOTER", "ID", "WEIGHT", "STAKE", "VOTE", "REACHABLE");
+        for (VoterDocument voter : voters) {
+            List<String> cells = new ArrayList<>(
+                    List.of(name(voter.name()), voter.id(), Integer.toString(voter.weight()), stake(voter.stake())));
+            if (withConduct) {
+                cells.addAll(List.of(voter.honesty() + " %", voter.presence() + " %"));
+            }
+            cells.addAll(List.of(vote(voter), yesOrNo(voter.reachable())));
+            table.row(cells.toArray(String[]::new));
+        }
+        return table;
+    }
+
+    /** Writes the file even if some agents are missing, since the next voter set may leave them out. */
+    private void collectSupport(Path file) {
+        SupportDocument found =
+                show(client().post("/v1/epoch/support?wait=5s", new byte[0]), SupportDocument.class, (document, to) -> {
+                    Table table = new Table("VOTER", "ID", "SUPPORTS FACTORS");
+                    document.agents()
+                            .forEach(agent -> table.row(name(agent.name()), agent.id(), yesOrNo(agent.supports())));
+                    table.print(to);
+                });
+        OutputFile.write(file, found.support());
+        List<String> missing = found.agents().stream()
+                .filter(agent -> !agent.supports())
+                .map(agent -> name(agent.name()) + " (" + agent.id() + ")")
+                .toList();
+        if (found.agents().isEmpty()) {
+            throw new Failure(Failure.NEGATIVE, "there are no voters yet, and no agent has loaded a voter's passport");
+        }
+        if (!missing.isEmpty()) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    "no response from " + String.join(", ", missing)
+                            + ": they are of an earlier release, down or unreachable");
         }
     }
 

@@ -1,0 +1,85 @@
+package io.murmur.sidecar.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An agent of release 0.2 cannot vote under a rule with factors. It stays a member, and learns no further results. */
+@Timeout(180)
+class WeightFactorsIT {
+    @TempDir
+    private Path folder = Path.of("");
+
+    private String file(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private CommandRun ca(String... words) {
+        List<String> all = new ArrayList<>(List.of("ca"));
+        all.addAll(List.of(words));
+        all.add("--key=" + file("authority.key"));
+        return CommandRun.of(all.toArray(String[]::new));
+    }
+
+    @Test
+    void anAgentOfRelease02IsRefusedAsAVoterAndKeepsGossiping() throws Exception {
+        String _ = MixedAgents.oldClassPath();
+        CommandRun.of("ca", "init", "--out=" + folder).expect(0);
+        try (MixedAgents agents = new MixedAgents(folder)) {
+            agents.trust(folder.resolve("authority.pub"));
+            agents.start(0, MixedAgents.FLAT, 0);
+            agents.startOld(1, MixedAgents.FLAT, 0);
+            Sidecar current = Objects.requireNonNull(agents.current().get(0));
+            switchToFactors(agents, current);
+
+            String id = CommandRun.at(current, "propose", "roll out v2", "--until=10m")
+                    .expect(0)
+                    .strip();
+            CommandRun.at(current, "vote", id, "accept").expect(0);
+            CommandRun.at(current, "decisions", id, "--wait=60s").expect(0);
+            Eventually.until(
+                    () -> agents.api(0).put("/v1/entries/after", "value").statusCode() == 200);
+            agents.awaitEntry("after", 200);
+            Eventually.until(() ->
+                    agents.get(1, "/v1/questions/" + id).path("status").asText().equals("open"));
+            assertEquals(0, agents.get(1, "/v1/voters").at("/epoch/number").asInt(-1));
+            Eventually.until(() -> agents.api(1).get("/v1/health/ready").statusCode() == 200);
+        }
+    }
+
+    /** The agent of this release holds a quorum alone, so it can hand over without the other. */
+    private void switchToFactors(MixedAgents agents, Sidecar current) throws Exception {
+        Eventually.until(() -> Files.exists(folder.resolve("data-1/a1.request")));
+        ca("issue", file("data-0/a0.request"), "--voter", "--weight=9").expect(0);
+        ca("issue", file("data-1/a1.request"), "--voter").expect(0);
+        String a0 = file("data-0/a0.passport");
+        String a1 = file("data-1/a1.passport");
+        ca("found", a0, a1, "--weights=stake", "--out=" + file("first")).expect(0);
+        CommandRun.at(current, "found", file("first")).expect(0);
+        agents.awaitAll(
+                "the first voters", agent -> agents.get(agent, "/v1/voters").has("epoch") ? "" : "none");
+
+        String support = "--support=" + file("support");
+        Eventually.until(() ->
+                CommandRun.at(current, "voters", support).err().matches("(?s).*no response from a1 \\(\\w+\\): .*"));
+        String after = "--after=" + file("first");
+        String out = "--out=" + file("next");
+        String refusal =
+                ca("found", a0, a1, "--weights=factors", support, after, out).expectError(1);
+        assertTrue(refusal.contains("a1 (") && !refusal.contains("a0 ("), refusal);
+        ca("found", a0, "--weights=factors", support, after, out).expect(0);
+        CommandRun.at(current, "found", file("next")).expect(0);
+        Eventually.until(() -> agents.get(0, "/v1/voters").has("rule"));
+    }
+}
