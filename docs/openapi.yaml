@@ -1426,6 +1426,55 @@ paths:
           description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/epoch/support:
+    post:
+      operationId: postEpochSupport
+      summary: "Collects the voters' signed support for weight factors, for the authority."
+      parameters:
+        - name: wait
+          in: query
+          required: false
+          description: "How long to wait for the result, such as `30s`. At most `1h`."
+          schema:
+            type: string
+            default: 0s
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Support"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/revocations:
     post:
       operationId: postRevocations
@@ -4149,6 +4198,58 @@ components:
         evidence:
           type: string
           description: the text of the file that `murmur verify` reads
+    Factor:
+      description: One factor of a weight rule.
+      type: object
+      required:
+        - name
+        - percent
+        - halfLife
+      properties:
+        name:
+          type: string
+          description: such as `presence`
+        percent:
+          type: integer
+          format: int32
+          description: the part of its weight that a voter loses with a score of 0
+        halfLife:
+          type: string
+          description: "the time in which a score moves halfway to the measured value, such as `7d`"
+    FactorRule:
+      description: A weight rule with factors.
+      type: object
+      required:
+        - factors
+        - deductible
+      properties:
+        factors:
+          type: array
+          items:
+            $ref: "#/components/schemas/Factor"
+          description: up to eight
+        deductible:
+          type: number
+          format: double
+          description: "the most that they deduct from all voters together, in percent of the weight by stake"
+    FactorScore:
+      description: A voter's score for one factor.
+      type: object
+      required:
+        - factor
+        - score
+      properties:
+        factor:
+          type: string
+          description: its name
+        score:
+          type: number
+          format: double
+          description: in percent; it determines the current weight
+        measured:
+          type: number
+          format: double
+          description: "in percent: the value towards which the score will move; absent until the blocks show it"
     Group:
       description: "The agent's own group, or a group above it."
       type: object
@@ -5368,6 +5469,37 @@ components:
           type: integer
           format: int64
           description: the age of the oldest observation
+    Support:
+      description: Which voters support weight factors.
+      type: object
+      required:
+        - agents
+        - support
+      properties:
+        agents:
+          type: array
+          items:
+            $ref: "#/components/schemas/Supporter"
+          description: "the current voters, and the agents with a voter's passport"
+        support:
+          type: string
+          description: the text of the file that `murmur ca found --support` reads
+    Supporter:
+      description: Whether an agent supports weight factors.
+      type: object
+      required:
+        - id
+        - supports
+      properties:
+        id:
+          type: string
+          description: the agent's id
+        name:
+          type: string
+          description: the agent's name; absent if this agent does not know it
+        supports:
+          type: boolean
+          description: "false if it has not responded: it is of an earlier release, down or unreachable"
     Swarm:
       description: An overview of the swarm.
       type: object
@@ -5583,6 +5715,11 @@ components:
         reachable:
           type: boolean
           description: "whether it is a live member; absent if this agent cannot know, as for a voter in another group"
+        scores:
+          type: array
+          items:
+            $ref: "#/components/schemas/FactorScore"
+          description: one for each factor; absent unless the weight rule has factors
     VoterChange:
       description: One change of a voter's standing.
       type: object
@@ -5637,6 +5774,9 @@ components:
         hasQuorum:
           type: boolean
           description: whether the reachable voters hold a quorum; absent if this agent cannot know
+        rule:
+          $ref: "#/components/schemas/FactorRule"
+          description: absent unless the weight rule has factors
     WantedChange:
       description: "One change in a batch: a write or a deletion."
       type: object

@@ -810,6 +810,14 @@ metrics:
     unit: "{voter}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.voter.penalty
+    stability: development
+    requirement_level: recommended
+    brief: "The share of this voter's weight that its scores put at risk, before the bound on deductions. Reported only under a weight rule with factors."
+    instrument: gauge
+    unit: "1"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
   - name: murmur.agent.voter
     stability: development
     requirement_level: recommended

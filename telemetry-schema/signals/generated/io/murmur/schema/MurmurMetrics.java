@@ -1180,6 +1180,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED)));
 
+    /** The share of this voter's weight that its scores put at risk, before the bound on deductions. Reported only under a weight rule with factors. */
+    public static final Signal.Metric VOTER_PENALTY = new Signal.Metric(
+            "murmur.voter.penalty",
+            Instrument.GAUGE,
+            true,
+            "1",
+            "The share of this voter's weight that its scores put at risk, before the bound on deductions. Reported only under a weight rule with factors.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of received datagrams rejected as malformed or of an unsupported protocol version. */
     public static final Signal.Metric WIRE_REFUSALS = new Signal.Metric(
             "murmur.wire.refusals",
@@ -1485,6 +1496,7 @@ public final class MurmurMetrics {
             SWARM_PATTERNS,
             TRACE_CONTEXTS,
             TRUST_REFUSALS,
+            VOTER_PENALTY,
             WIRE_REFUSALS,
             OTEL_SDK_EXPORTER_LOG_EXPORTED,
             OTEL_SDK_EXPORTER_LOG_INFLIGHT,
@@ -2086,6 +2098,11 @@ public final class MurmurMetrics {
     /** Number of messages and claims refused because their sender is not admitted, or did not prove them. In the basic set, a series appears with its first refusal. Unit: {@code {refusal}}. */
     public static LongCounterBuilder trustRefusals(Meter meter) {
         return meter.counterBuilder(TRUST_REFUSALS.name()).setUnit(TRUST_REFUSALS.unit()).setDescription(TRUST_REFUSALS.brief());
+    }
+
+    /** The share of this voter's weight that its scores put at risk, before the bound on deductions. Reported only under a weight rule with factors. Unit: {@code 1}. */
+    public static DoubleGaugeBuilder voterPenalty(Meter meter) {
+        return meter.gaugeBuilder(VOTER_PENALTY.name()).setUnit(VOTER_PENALTY.unit()).setDescription(VOTER_PENALTY.brief());
     }
 
     /** Number of received datagrams rejected as malformed or of an unsupported protocol version. Unit: {@code {datagram}}. */

@@ -79,7 +79,7 @@ final class DecisionSamples {
         List<Nominee> nominees = IntStream.range(0, VOTERS)
                 .mapToObj(voter -> new Nominee(Bytes.of(new byte[] {(byte) voter}), 1, "principal " + voter))
                 .toList();
-        Epoch epoch = Epoch.named(null, 0, Hash.ZERO, WeightRule.BALANCED, nominees, new Hasher());
+        Epoch epoch = Epoch.named(null, 0, Hash.ZERO, WeightRule.FACTORS, nominees, new Hasher());
         NavigableMap<Integer, StartedEpoch> epochs =
                 new TreeMap<>(Map.of(0, new StartedEpoch(new SignedEpoch(epoch, Bytes.NONE), null)));
         return new DecisionView(epochs, 2, List.of(open), Map.of(), Map.of(), Map.of());

@@ -3,12 +3,16 @@ package io.murmur.telemetry.metric;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.DecisionView.Poll;
+import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
+import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.factor.Deductions;
 import io.murmur.schema.MurmurAttributes.QuestionState;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.telemetry.vocabulary.Series;
 import io.opentelemetry.api.metrics.BatchCallback;
 import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.EnumMap;
 import java.util.Map;
@@ -17,12 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Gauges of an agent's open questions and voters. They report nothing until the agent knows a voter set. */
 public final class DecisionGauges implements AutoCloseable {
-    /** One for each question state, one for the number of voters, and one for whether this agent votes. */
-    public static final int SERIES = Series.QUESTIONS.size() + 2;
+    /** One for each question state, and one each for the number of voters, whether this agent votes, and its penalty. */
+    public static final int SERIES = Series.QUESTIONS.size() + 3;
 
     private final ObservableLongMeasurement questions;
     private final ObservableLongMeasurement voters;
     private final ObservableLongMeasurement voter;
+    private final ObservableDoubleMeasurement penalty;
     private final BatchCallback callback;
     private volatile @Nullable Supplier<DecisionView> decisions;
 
@@ -30,7 +35,8 @@ public final class DecisionGauges implements AutoCloseable {
         questions = MurmurMetrics.questionOpen(meter).buildObserver();
         voters = MurmurMetrics.epochVoters(meter).buildObserver();
         voter = MurmurMetrics.agentVoter(meter).buildObserver();
-        callback = meter.batchCallback(this::observe, questions, voters, voter);
+        penalty = MurmurMetrics.voterPenalty(meter).buildObserver();
+        callback = meter.batchCallback(this::observe, questions, voters, voter, penalty);
     }
 
     public void setSource(Supplier<DecisionView> now) {
@@ -51,6 +57,15 @@ public final class DecisionGauges implements AutoCloseable {
             questions(now, all);
             voters.record(founding.epoch().votes());
             voter.record(now.self() >= 0 && all.weight(now.self()) > 0 ? 1 : 0);
+            penalty(founding.epoch(), now.self());
+        }
+    }
+
+    private void penalty(Epoch epoch, int self) {
+        if (self >= 0 && epoch.rule() == WeightRule.FACTORS) {
+            penalty.record((double) epoch.factors()
+                            .penalty(epoch.voters().get(self).standing().scores())
+                    / Deductions.WHOLE);
         }
     }
 

@@ -35,11 +35,12 @@ class FactorsTest {
     private static final int VOTERS = 4;
 
     /** Written by release 0.3: two voters, the second a newcomer, with presence=20:7d and tenure=10:36h. */
-    private static final String WRITTEN = "010001000000000000000000006263fb190a3c8d5079f9a8ad62a801dcfce3248dd6995422595c7d90bb37e60c000000"
- + "00000000000000000000000000000000000000000000000000000000000302011400a8070a00240000023b6a27bcceb6"
- + "a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da290000000003e803e803e80000ffff0000000000000000"
- + "03e803e8cecc1507dc1ddd7295951c290888f095adb9044d1b73d696e6df065d683bd4fc0001000003e803e803e80000"
- + "ffff000000000000000003e80000";
+    private static final String WRITTEN =
+            "010001000000000000000000006263fb190a3c8d5079f9a8ad62a801dcfce3248dd6995422595c7d90bb37e60c000000"
+                    + "00000000000000000000000000000000000000000000000000000000000302011400a8070a00240000023b6a27bcceb6"
+                    + "a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da290000000003e803e803e80000ffff0000000000000000"
+                    + "03e803e8cecc1507dc1ddd7295951c290888f095adb9044d1b73d696e6df065d683bd4fc0001000003e803e803e80000"
+                    + "ffff000000000000000003e80000";
 
     private final Hasher hasher = new Hasher();
 
@@ -200,7 +201,8 @@ class FactorsTest {
 
     @Test
     void aStatementOfSupportStaysReadable() {
-        Bytes written = Bytes.of(HexFormat.of().parseHex("0001" + "0103" + "11".repeat(32) + "0000000000000007" + "22".repeat(64)));
+        Bytes written = Bytes.of(
+                HexFormat.of().parseHex("0001" + "0103" + "11".repeat(32) + "0000000000000007" + "22".repeat(64)));
         List<Support> read = Objects.requireNonNull(Support.read(written));
         assertEquals(7, read.getFirst().millis());
         assertEquals(written, Support.encode(read));
