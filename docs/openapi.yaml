@@ -678,6 +678,1017 @@ paths:
           description: "`watchers`: Too many watches."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/sets:
+    get:
+      operationId: getSets
+      summary: "Lists the names of the sets, in order."
+      parameters:
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValueNames"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/sets/{set}:
+    get:
+      operationId: getSetsBySet
+      summary: "Lists the elements of a set, in order. An unused name is an empty set."
+      parameters:
+        - name: set
+          in: path
+          required: true
+          description: The name of the set. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Set"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/sets/{set}/watch:
+    get:
+      operationId: getSetsBySetWatch
+      summary: "Watches the changes to a set, as server-sent events."
+      parameters:
+        - name: set
+          in: path
+          required: true
+          description: The name of the set. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: since
+          in: query
+          required: false
+          description: The `id` of the last event received. The watch resumes after it.
+          schema:
+            type: string
+        - name: Last-Event-ID
+          in: header
+          required: false
+          description: "The same as `since`, but takes precedence."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: ready
+                  description: The watch has started.
+                - event: change
+                  description: The state of an element after a change. It may repeat.
+                  data:
+                    $ref: "#/components/schemas/ElementChange"
+                - event: reset
+                  description: "Changes were missed: read the current state again."
+                  data:
+                    $ref: "#/components/schemas/Reset"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/sets/{set}/elements/{element}:
+    get:
+      operationId: getSetsBySetElementsByElement
+      summary: Checks whether a set contains an element.
+      parameters:
+        - name: set
+          in: path
+          required: true
+          description: The name of the set. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: element
+          in: path
+          required: true
+          description: The element. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Element"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      operationId: putSetsBySetElementsByElement
+      summary: Adds an element to a set.
+      parameters:
+        - name: set
+          in: path
+          required: true
+          description: The name of the set. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: element
+          in: path
+          required: true
+          description: The element. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ElementChange"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `elements`: Too many elements."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteSetsBySetElementsByElement
+      summary: Removes an element from a set. A concurrent addition survives.
+      parameters:
+        - name: set
+          in: path
+          required: true
+          description: The name of the set. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: element
+          in: path
+          required: true
+          description: The element. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ElementChange"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maps:
+    get:
+      operationId: getMaps
+      summary: "Lists the names of the maps, in order."
+      parameters:
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValueNames"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maps/{map}:
+    get:
+      operationId: getMapsByMap
+      summary: "Lists the fields of a map, in order. An unused name is an empty map."
+      parameters:
+        - name: map
+          in: path
+          required: true
+          description: The name of the map. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Map"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maps/{map}/watch:
+    get:
+      operationId: getMapsByMapWatch
+      summary: "Watches the changes to a map, as server-sent events."
+      parameters:
+        - name: map
+          in: path
+          required: true
+          description: The name of the map. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: since
+          in: query
+          required: false
+          description: The `id` of the last event received. The watch resumes after it.
+          schema:
+            type: string
+        - name: Last-Event-ID
+          in: header
+          required: false
+          description: "The same as `since`, but takes precedence."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: ready
+                  description: The watch has started.
+                - event: change
+                  description: The state of an element after a change. It may repeat.
+                  data:
+                    $ref: "#/components/schemas/FieldChange"
+                - event: reset
+                  description: "Changes were missed: read the current state again."
+                  data:
+                    $ref: "#/components/schemas/Reset"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maps/{map}/fields/{field}:
+    get:
+      operationId: getMapsByMapFieldsByField
+      summary: Reads a field of a map.
+      parameters:
+        - name: map
+          in: path
+          required: true
+          description: The name of the map. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: field
+          in: path
+          required: true
+          description: The field. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Field"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      operationId: putMapsByMapFieldsByField
+      summary: Writes the body as the value of a field.
+      parameters:
+        - name: map
+          in: path
+          required: true
+          description: The name of the map. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: field
+          in: path
+          required: true
+          description: The field. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FieldChange"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `elements`: Too many elements."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteMapsByMapFieldsByField
+      summary: Removes a field from a map. A concurrent write survives.
+      parameters:
+        - name: map
+          in: path
+          required: true
+          description: The name of the map. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: field
+          in: path
+          required: true
+          description: The field. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FieldChange"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maxima:
+    get:
+      operationId: getMaxima
+      summary: "Lists the names of the maxima, in order."
+      parameters:
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValueNames"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maxima/{maximum}:
+    get:
+      operationId: getMaximaByMaximum
+      summary: Reads a maximum.
+      parameters:
+        - name: maximum
+          in: path
+          required: true
+          description: The name of the maximum. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Extreme"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postMaximaByMaximum
+      summary: "Raises a maximum, unless it is already as high."
+      parameters:
+        - name: maximum
+          in: path
+          required: true
+          description: The name of the maximum. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Offer"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Extreme"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/maxima/{maximum}/watch:
+    get:
+      operationId: getMaximaByMaximumWatch
+      summary: "Watches a maximum, as server-sent events."
+      parameters:
+        - name: maximum
+          in: path
+          required: true
+          description: The name of the maximum. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: value
+                  description: "The current value, and then each new one."
+                  data:
+                    $ref: "#/components/schemas/Extreme"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/minima:
+    get:
+      operationId: getMinima
+      summary: "Lists the names of the minima, in order."
+      parameters:
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValueNames"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/minima/{minimum}:
+    get:
+      operationId: getMinimaByMinimum
+      summary: Reads a minimum.
+      parameters:
+        - name: minimum
+          in: path
+          required: true
+          description: The name of the minimum. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Extreme"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postMinimaByMinimum
+      summary: "Lowers a minimum, unless it is already as low."
+      parameters:
+        - name: minimum
+          in: path
+          required: true
+          description: The name of the minimum. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Offer"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Extreme"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/minima/{minimum}/watch:
+    get:
+      operationId: getMinimaByMinimumWatch
+      summary: "Watches a minimum, as server-sent events."
+      parameters:
+        - name: minimum
+          in: path
+          required: true
+          description: The name of the minimum. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: value
+                  description: "The current value, and then each new one."
+                  data:
+                    $ref: "#/components/schemas/Extreme"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/count:
     get:
       operationId: getCount
@@ -3859,6 +4870,26 @@ components:
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: whom the candidates were drawn from; another agent may choose differently if it is partial
+    ConcurrentValue:
+      description: A value of a field that was written concurrently with the latest one.
+      type: object
+      required:
+        - owner
+        - writtenMillis
+      properties:
+        value:
+          type: string
+          description: the value as text; absent if it is not UTF-8
+        valueBase64:
+          type: string
+          description: the value in Base64; present only if it is not UTF-8
+        owner:
+          type: string
+          description: the id of the agent that wrote it
+        writtenMillis:
+          type: integer
+          format: int64
+          description: "the time of the write, in milliseconds since the Unix epoch"
     Convergence:
       description: How far an entry has spread.
       type: object
@@ -3997,6 +5028,42 @@ components:
         more:
           type: boolean
           description: whether matching keys remain; repeat the request to delete them
+    Element:
+      description: "An element of a set, with its latest addition."
+      type: object
+      required:
+        - element
+        - owner
+        - writtenMillis
+      properties:
+        element:
+          type: string
+          description: the element
+        owner:
+          type: string
+          description: the id of the agent that wrote it
+        writtenMillis:
+          type: integer
+          format: int64
+          description: "the time of the write, in milliseconds since the Unix epoch"
+        proofs:
+          type: array
+          items:
+            $ref: "#/components/schemas/Proof"
+          description: the part that adds the element; present only with `proof=true`
+    ElementChange:
+      description: A change to a set.
+      type: object
+      required:
+        - change
+        - element
+      properties:
+        change:
+          type: string
+          description: '`add` or `remove`'
+        element:
+          type: string
+          description: the element
     Entries:
       description: A page of entries.
       type: object
@@ -4198,6 +5265,34 @@ components:
         evidence:
           type: string
           description: the text of the file that `murmur verify` reads
+    Extreme:
+      description: A maximum or a minimum.
+      type: object
+      required:
+        - name
+        - value
+        - owner
+        - writtenMillis
+      properties:
+        name:
+          type: string
+          description: its name
+        value:
+          type: integer
+          format: int64
+          description: the highest or lowest number that this agent has seen
+        owner:
+          type: string
+          description: the id of the agent that wrote it
+        writtenMillis:
+          type: integer
+          format: int64
+          description: "the time of the write, in milliseconds since the Unix epoch"
+        proofs:
+          type: array
+          items:
+            $ref: "#/components/schemas/Proof"
+          description: the part with the number; present only with `proof=true`
     Factor:
       description: One factor of a weight rule.
       type: object
@@ -4250,6 +5345,56 @@ components:
           type: number
           format: double
           description: "in percent: the value towards which the score will move; absent until the blocks show it"
+    Field:
+      description: "A field of a map, with its latest value."
+      type: object
+      required:
+        - field
+        - owner
+        - writtenMillis
+      properties:
+        field:
+          type: string
+          description: the field
+        value:
+          type: string
+          description: the value as text; absent if it is not UTF-8
+        valueBase64:
+          type: string
+          description: the value in Base64; present only if it is not UTF-8
+        owner:
+          type: string
+          description: the id of the agent that wrote it
+        writtenMillis:
+          type: integer
+          format: int64
+          description: "the time of the write, in milliseconds since the Unix epoch"
+        concurrent:
+          type: array
+          items:
+            $ref: "#/components/schemas/ConcurrentValue"
+          description: "up to 7 older values that no later write has seen, newest first; absent if there is none"
+        proofs:
+          type: array
+          items:
+            $ref: "#/components/schemas/Proof"
+          description: "the parts with these values, in the same order; present only with `proof=true`"
+    FieldChange:
+      description: A change to a map.
+      type: object
+      required:
+        - change
+        - field
+      properties:
+        change:
+          type: string
+          description: '`put` or `remove`'
+        field:
+          type: string
+          description: the field
+        current:
+          $ref: "#/components/schemas/Field"
+          description: the field after the change; absent if it was removed
     Group:
       description: "The agent's own group, or a group above it."
       type: object
@@ -4750,6 +5895,29 @@ components:
         address:
           type: string
           description: the gossip address of its last leader; absent if unknown
+    Map:
+      description: A page of a map.
+      type: object
+      required:
+        - name
+        - size
+        - fields
+      properties:
+        name:
+          type: string
+          description: the name of the map
+        size:
+          type: integer
+          format: int32
+          description: the number of fields in the whole map
+        fields:
+          type: array
+          items:
+            $ref: "#/components/schemas/Field"
+          description: in the order of their bytes
+        next:
+          type: string
+          description: the `after` parameter for the next page; absent on the last page
     Member:
       description: A member of the swarm.
       type: object
@@ -4878,6 +6046,16 @@ components:
         self:
           type: boolean
           description: whether it is the responding agent
+    Offer:
+      description: A number for a maximum or a minimum.
+      type: object
+      required:
+        - value
+      properties:
+        value:
+          type: integer
+          format: int64
+          description: a signed 64-bit integer
     Pattern:
       description: A behaviour that several agents show together.
       type: object
@@ -5329,6 +6507,29 @@ components:
           items:
             $ref: "#/components/schemas/Session"
           description: all open sessions
+    Set:
+      description: A page of a set.
+      type: object
+      required:
+        - name
+        - size
+        - elements
+      properties:
+        name:
+          type: string
+          description: the name of the set
+        size:
+          type: integer
+          format: int32
+          description: the number of elements in the whole set
+        elements:
+          type: array
+          items:
+            $ref: "#/components/schemas/Element"
+          description: in the order of their bytes
+        next:
+          type: string
+          description: the `after` parameter for the next page; absent on the last page
     Setting:
       description: A setting of an agent.
       type: object
@@ -5643,6 +6844,20 @@ components:
         reason:
           type: string
           description: a human-readable explanation
+    ValueNames:
+      description: A page of the names of one kind.
+      type: object
+      required:
+        - names
+      properties:
+        names:
+          type: array
+          items:
+            type: string
+          description: in the order of their bytes
+        next:
+          type: string
+          description: the `after` parameter for the next page; absent on the last page
     Version:
       description: The agent's identity and version.
       type: object

@@ -157,6 +157,23 @@ attributes:
         - {id: withdraw, value: withdraw, brief: The agent withdraws its value., stability: development}
         - {id: read, value: read, brief: The figures are read., stability: development}
         - {id: prove, value: prove, brief: The figures are read with a proof for one agent., stability: development}
+  - key: murmur.merging.kind
+    stability: development
+    brief: The kind of a value that merges.
+    type:
+      members:
+        - {id: counter, value: counter, brief: A counter., stability: development}
+        - {id: set, value: set, brief: A set., stability: development}
+        - {id: map, value: map, brief: A map., stability: development}
+        - {id: maximum, value: maximum, brief: A maximum., stability: development}
+        - {id: minimum, value: minimum, brief: A minimum., stability: development}
+  - key: murmur.merging.outcome
+    stability: development
+    brief: The outcome of a request to change a value that merges.
+    type:
+      members:
+        - {id: applied, value: applied, brief: "The change was applied, or the value already included it.", stability: development}
+        - {id: refused, value: refused, brief: "The change was refused: a wrong kind, a limit, or an agent that accepts no writes.", stability: development}
   - key: murmur.dns.outcome
     stability: development
     brief: The outcome of a DNS query.

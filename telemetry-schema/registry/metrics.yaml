@@ -772,6 +772,19 @@ metrics:
       - ref: error.type
         requirement_level:
           conditionally_required: If the request was `refused` or `failed`, or its answer was `partial`.
+  - name: murmur.merging.changes
+    stability: development
+    requirement_level: recommended
+    brief: Number of changes to counters, sets, maps, maxima and minima that were requested at the agent.
+    instrument: counter
+    unit: "{change}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.merging.kind
+        requirement_level: required
+      - ref: murmur.merging.outcome
+        requirement_level: required
   - name: murmur.dns.answers
     stability: development
     requirement_level: recommended

@@ -227,6 +227,12 @@ public final class MurmurAttributes {
     /** A member's state, as seen by this agent. */
     public static final AttributeKey<String> MEMBER_STATE = AttributeKey.stringKey("murmur.member.state");
 
+    /** The kind of a value that merges. */
+    public static final AttributeKey<String> MERGING_KIND = AttributeKey.stringKey("murmur.merging.kind");
+
+    /** The outcome of a request to change a value that merges. */
+    public static final AttributeKey<String> MERGING_OUTCOME = AttributeKey.stringKey("murmur.merging.outcome");
+
     /** The part of the tree protocol that a message belongs to. */
     public static final AttributeKey<String> MESSAGE_FAMILY = AttributeKey.stringKey("murmur.message.family");
 
@@ -1189,6 +1195,50 @@ public final class MurmurAttributes {
         }
     }
 
+    /** The kind of a value that merges. */
+    public enum MergingKind {
+        /** A counter. */
+        COUNTER("counter"),
+        /** A set. */
+        SET("set"),
+        /** A map. */
+        MAP("map"),
+        /** A maximum. */
+        MAXIMUM("maximum"),
+        /** A minimum. */
+        MINIMUM("minimum");
+
+        private final String value;
+
+        MergingKind(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** The outcome of a request to change a value that merges. */
+    public enum MergingOutcome {
+        /** The change was applied, or the value already included it. */
+        APPLIED("applied"),
+        /** The change was refused: a wrong kind, a limit, or an agent that accepts no writes. */
+        REFUSED("refused");
+
+        private final String value;
+
+        MergingOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** The part of the tree protocol that a message belongs to. */
     public enum MessageFamily {
         /** Leader election. */
@@ -1766,6 +1816,8 @@ public final class MurmurAttributes {
         static final Attribute LOOKUP_OUTCOME = new Attribute(MurmurAttributes.LOOKUP_OUTCOME, List.of("whole", "partial", "stale", "unknown"), Stability.DEVELOPMENT);
         static final Attribute MEMBER_PREVIOUS_STATE = new Attribute(MurmurAttributes.MEMBER_PREVIOUS_STATE, List.of("alive", "suspect", "dead", "left"), Stability.DEVELOPMENT);
         static final Attribute MEMBER_STATE = new Attribute(MurmurAttributes.MEMBER_STATE, List.of("alive", "suspect", "dead", "left"), Stability.DEVELOPMENT);
+        static final Attribute MERGING_KIND = new Attribute(MurmurAttributes.MERGING_KIND, List.of("counter", "set", "map", "maximum", "minimum"), Stability.DEVELOPMENT);
+        static final Attribute MERGING_OUTCOME = new Attribute(MurmurAttributes.MERGING_OUTCOME, List.of("applied", "refused"), Stability.DEVELOPMENT);
         static final Attribute MESSAGE_FAMILY = new Attribute(MurmurAttributes.MESSAGE_FAMILY, List.of("election", "multicast", "tree"), Stability.DEVELOPMENT);
         static final Attribute MULTICAST_STEP = new Attribute(MurmurAttributes.MULTICAST_STEP, List.of("carried", "announced", "abandoned"), Stability.DEVELOPMENT);
         static final Attribute OWNER_COUNT = new Attribute(MurmurAttributes.OWNER_COUNT, List.of(), Stability.DEVELOPMENT);

@@ -872,6 +872,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.REQUIRED)));
 
+    /** Number of changes to counters, sets, maps, maxima and minima that were requested at the agent. */
+    public static final Signal.Metric MERGING_CHANGES = new Signal.Metric(
+            "murmur.merging.changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of changes to counters, sets, maps, maxima and minima that were requested at the agent.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.MERGING_KIND, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.MERGING_OUTCOME, Requirement.REQUIRED)));
+
     /** Number of entries abandoned for a receiver, because it did not respond or the queue was full. */
     public static final Signal.Metric MULTICAST_ABANDONMENTS = new Signal.Metric(
             "murmur.multicast.abandonments",
@@ -1468,6 +1479,7 @@ public final class MurmurMetrics {
             MEMBERSHIP_REFUTATIONS,
             MEMBERSHIP_REMOVALS,
             MEMBERSHIP_SIZE,
+            MERGING_CHANGES,
             MULTICAST_ABANDONMENTS,
             MULTICAST_ANNOUNCEMENTS,
             MULTICAST_ENTRIES,
@@ -1958,6 +1970,11 @@ public final class MurmurMetrics {
     /** Number of members known to the agent, including itself. Unit: {@code {member}}. */
     public static LongUpDownCounterBuilder membershipSize(Meter meter) {
         return meter.upDownCounterBuilder(MEMBERSHIP_SIZE.name()).setUnit(MEMBERSHIP_SIZE.unit()).setDescription(MEMBERSHIP_SIZE.brief());
+    }
+
+    /** Number of changes to counters, sets, maps, maxima and minima that were requested at the agent. Unit: {@code {change}}. */
+    public static LongCounterBuilder mergingChanges(Meter meter) {
+        return meter.counterBuilder(MERGING_CHANGES.name()).setUnit(MERGING_CHANGES.unit()).setDescription(MERGING_CHANGES.brief());
     }
 
     /** Number of entries abandoned for a receiver, because it did not respond or the queue was full. Unit: {@code {entry}}. */

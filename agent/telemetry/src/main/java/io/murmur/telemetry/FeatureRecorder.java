@@ -9,6 +9,8 @@ import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.schema.MurmurAttributes.LockOperation;
 import io.murmur.schema.MurmurAttributes.LockOutcome;
+import io.murmur.schema.MurmurAttributes.MergingKind;
+import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
@@ -23,6 +25,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
+import io.opentelemetry.api.metrics.LongCounter;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
@@ -44,6 +47,7 @@ public final class FeatureRecorder implements FeatureSignals {
     /** The upper bound on the number of series. A change of keys has at most five kinds of error. */
     public static final int SERIES = CheckKind.values().length * ServiceHealth.values().length
             + HandlerTrigger.values().length
+            + MergingKind.values().length * MergingOutcome.values().length
             + QueryOutcome.values().length
             + QueryResponder.values().length
             + LockOutcome.values().length
@@ -70,6 +74,7 @@ public final class FeatureRecorder implements FeatureSignals {
             DoubleHistogram queries,
             DoubleHistogram responses,
             DoubleHistogram locks,
+            LongCounter merges,
             DoubleHistogram aggregates,
             DoubleHistogram keys) {
         Instruments(Meter meter) {
@@ -79,6 +84,7 @@ public final class FeatureRecorder implements FeatureSignals {
                     seconds(MurmurMetrics.queryDuration(meter)),
                     seconds(MurmurMetrics.queryResponseDuration(meter)),
                     seconds(MurmurMetrics.lockDuration(meter)),
+                    MurmurMetrics.mergingChanges(meter).build(),
                     seconds(MurmurMetrics.aggregateDuration(meter)),
                     seconds(MurmurMetrics.keyringChangeDuration(meter)));
         }
@@ -187,6 +193,17 @@ public final class FeatureRecorder implements FeatureSignals {
             series.put(MurmurAttributes.ERROR_TYPE, error);
         }
         instruments.aggregates.record(nanos / NANOS_PER_SECOND, series.build());
+    }
+
+    @Override
+    public void merged(MergingKind kind, MergingOutcome outcome) {
+        instruments.merges.add(
+                1,
+                Attributes.of(
+                        MurmurAttributes.MERGING_KIND,
+                        kind.value(),
+                        MurmurAttributes.MERGING_OUTCOME,
+                        outcome.value()));
     }
 
     /** Returns the parent under the causing entry or, without one, a new trace. Null if it is not sampled. */

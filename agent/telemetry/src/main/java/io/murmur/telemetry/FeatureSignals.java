@@ -8,6 +8,8 @@ import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.schema.MurmurAttributes.LockOperation;
 import io.murmur.schema.MurmurAttributes.LockOutcome;
+import io.murmur.schema.MurmurAttributes.MergingKind;
+import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
 
@@ -47,6 +49,9 @@ public interface FeatureSignals {
 
     /** Records an operation on an aggregate. Its error is {@code refused}, {@code failed} or {@code partial}. */
     default void aggregated(AggregateOperation operation, String error, long nanos) {}
+
+    /** Records a request to change a value that merges. */
+    default void merged(MergingKind kind, MergingOutcome outcome) {}
 
     /**
      * How a handler's run ended.

@@ -11,6 +11,8 @@ import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.schema.MurmurAttributes.LockOperation;
 import io.murmur.schema.MurmurAttributes.LockOutcome;
+import io.murmur.schema.MurmurAttributes.MergingKind;
+import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
 import io.murmur.schema.MurmurMetrics;
@@ -60,6 +62,9 @@ class FeatureRecorderTest {
             Stream.of(AggregateOperation.values()).forEach(operation -> signals.aggregated(operation, "", NANOS));
             signals.aggregated(AggregateOperation.READ, "partial", NANOS);
             Stream.of(KeyringStep.values()).forEach(step -> signals.keysChanged(step, "", NANOS));
+            for (MergingKind kind : MergingKind.values()) {
+                Stream.of(MergingOutcome.values()).forEach(outcome -> signals.merged(kind, outcome));
+            }
             signals.keysChanged(KeyringStep.USE, "cut", NANOS);
         }
     }

@@ -33,6 +33,14 @@ public enum AggregateKey {
                 .toBytes();
     }
 
+    /** Returns whether a key has the form of an aggregate's key. */
+    public static boolean matches(byte[] key) {
+        return key.length > NAME_AT
+                && key[0] == 0
+                && key[1] == MARKER
+                && (key[2] == DEFINITION.code || key[2] == RESULT.code);
+    }
+
     /** Returns the aggregate's name if an entry has such a key and a value, and otherwise null. */
     public @Nullable String nameIn(Entry entry) {
         byte[] key = entry.keyBytes();

@@ -4,12 +4,14 @@ import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.merging.counter.AddOutcome;
 import io.murmur.hierarchical.merging.counter.CounterFolder;
 import io.murmur.hierarchical.merging.counter.CounterWriter;
+import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.merging.part.ValueKind;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.CreationContext;
 import org.jspecify.annotations.Nullable;
 
 /** The counters, sets, maps, maxima and minima at one agent. Created when the agent first meets one. */
@@ -22,6 +24,9 @@ public final class MergingValues {
 
     /** Null until this agent has settled while there is a counter. */
     private @Nullable CounterFolder folder;
+
+    /** Null until the agent meets a part of another kind than a counter. */
+    private @Nullable Sweeper sweeper;
 
     public MergingValues(AgentContext local) {
         this.local = local;
@@ -39,6 +44,16 @@ public final class MergingValues {
     public Parts parts() {
         parts = parts.after(local.state());
         return parts;
+    }
+
+    /**
+     * Changes a set, a map, a maximum or a minimum.
+     *
+     * @param context continues a trace at every agent that applies the entries; null if untraced
+     */
+    public ChangeOutcome apply(Agent agent, long nowNanos, ValueChange change, @Nullable CreationContext context) {
+        local.now(nowNanos);
+        return new ValueWriter(local, agent, parts(), context).apply(change);
     }
 
     /** Adds to a counter, as {@link CounterWriter#add} describes. */
@@ -80,12 +95,21 @@ public final class MergingValues {
         if (counters != null) {
             counters.onPart(entry);
         }
+        Part part = entry.isTombstone() ? null : Part.readKey(entry);
+        if (part != null && part.kind() != ValueKind.COUNTER) {
+            if (sweeper == null) {
+                sweeper = new Sweeper(local);
+            }
+            sweeper.wake();
+        }
     }
 
     /** Handles a timer of kind {@link TimerKinds#MERGING} or {@link TimerKinds#COUNTERS}. */
     public void fire(long token) {
         if (Timer.kind(token) == TimerKinds.COUNTERS && counters != null) {
             counters.fire();
+        } else if (Timer.kind(token) == TimerKinds.MERGING && sweeper != null) {
+            sweeper.fire(Timer.turn(token), parts());
         }
     }
 }

@@ -26,6 +26,9 @@ import io.murmur.sidecar.cli.kv.PutCommand;
 import io.murmur.sidecar.cli.kv.WatchCommand;
 import io.murmur.sidecar.cli.ledger.LedgerCommand;
 import io.murmur.sidecar.cli.ledger.LockCommand;
+import io.murmur.sidecar.cli.merging.ExtremeCommand;
+import io.murmur.sidecar.cli.merging.MapCommand;
+import io.murmur.sidecar.cli.merging.SetCommand;
 import io.murmur.sidecar.cli.service.ChooseCommand;
 import io.murmur.sidecar.cli.service.ServiceCommand;
 import io.murmur.sidecar.cli.service.TagCommand;
@@ -102,6 +105,10 @@ public final class Murmur implements Runnable {
             BatchCommand.class,
             ListCommand.class,
             WatchCommand.class,
+            SetCommand.class,
+            MapCommand.class,
+            ExtremeCommand.Max.class,
+            ExtremeCommand.Min.class,
             EventCommand.class,
             QueryCommand.class,
             ChooseCommand.class,

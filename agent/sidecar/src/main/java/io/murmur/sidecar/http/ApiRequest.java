@@ -194,12 +194,26 @@ public final class ApiRequest {
         return Scope.valueOf(choice(Parameter.SCOPE).toUpperCase(Locale.ROOT));
     }
 
-    /** Returns the percent-decoded path parameter. It may contain unescaped slashes. */
+    /** Returns the percent-decoded path parameter, or the first of two. It may contain unescaped slashes. */
     public byte[] key() throws ApiException {
+        String keys = keys();
+        String infix = route == null ? "" : route.infix();
+        return percentDecoded(infix.isEmpty() ? keys : keys.substring(0, keys.indexOf(infix)));
+    }
+
+    /** Returns the second of two path parameters, percent-decoded. */
+    public byte[] secondKey() throws ApiException {
+        String keys = keys();
+        String infix = route == null ? "" : route.infix();
+        return percentDecoded(keys.substring(keys.indexOf(infix) + infix.length()));
+    }
+
+    /** Returns the path from the start of its first parameter to the end of its last. */
+    private String keys() {
         int start = route == null ? 0 : route.prefix().length();
         int suffix =
                 route == null || start == path.length() ? 0 : route.suffix().length();
-        return percentDecoded(path.substring(start, path.length() - suffix));
+        return path.substring(start, path.length() - suffix);
     }
 
     private static byte[] percentDecoded(String text) throws ApiException {

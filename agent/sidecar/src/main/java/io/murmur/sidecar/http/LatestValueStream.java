@@ -62,6 +62,7 @@ public final class LatestValueStream implements ChangeStream {
                 values.cancelRefresh();
             });
             values.drain();
+            stream.flush(); // the client waits for the headers, even if there is no value yet
             return values;
         });
     }

@@ -19,7 +19,10 @@ public enum ProblemKind {
             "The token's role is lower than [the request requires](../operate/access.md#tokens)."),
     HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
     KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
-    RESERVED(403, "The name is reserved", "A name with `writers` must not start with `murmur/`."),
+    RESERVED(
+            403,
+            "The name is reserved",
+            "A name with `writers` starts with `murmur/`, or the key belongs to a value that merges or to an aggregate."),
     NOT_A_VOTER(403, "The agent is not a voter", "This agent is not in the voter set of the epoch."),
     FORGED(403, "The authority did not sign this", "The signature was not made by `security.authority`."),
     REACH(403, "Health check not allowed", "The service's check would run a program or contact another machine."),
@@ -35,6 +38,10 @@ public enum ProblemKind {
     NO_SESSION(
             404, "The session has ended", "The session was closed or revoked, or has expired. Its holder must stop."),
     METHOD(405, "Method not allowed", "`Allow` lists the methods that the path supports."),
+    WRONG_KIND(
+            409,
+            "The name has another kind",
+            "The name belongs to a value of another kind, such as a set or a counter."),
     NOT_DEAD(409, "The member is not dead", "Only a dead member can be forgotten."),
     NO_VOTERS(409, "There are no voters yet", "This agent has not received the first voter set."),
     FOUNDED(409, "A different voter set exists", "The epoch does not follow the agent's current epoch."),
@@ -80,6 +87,7 @@ public enum ProblemKind {
     EVENTS(429, "Too many events", "The agent's previous events are still spreading. Retry after `Retry-After`."),
     QUESTIONS(429, "Too many open questions", "This agent has reached its limit of open questions."),
     SERVICES(429, "Too many services", "The agent already has 64 services."),
+    ELEMENTS(429, "Too many elements", "The set or map already has 100,000 elements. Remove some first."),
     WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),
     CONTENDED(
             429,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * modified copy.
  *
  * @param method the HTTP method; GET also serves HEAD
- * @param path the path template; a name in braces matches any text, including slashes
+ * @param path the path template, with up to two names in braces; each matches any text, including slashes
  * @param role the minimum role of a caller
  * @param summary a one-sentence summary
  * @param parameters the allowed parameters; a request with any other is rejected
@@ -177,9 +177,15 @@ public record Route(
         return name < 0 ? path : path.substring(0, name);
     }
 
-    /** Returns the path after the parameter. */
+    /** Returns the path between two parameters; empty if there are fewer. */
+    String infix() {
+        int second = path.lastIndexOf('{');
+        return second > path.indexOf('{') ? path.substring(path.indexOf('}') + 1, second) : "";
+    }
+
+    /** Returns the path after the last parameter. */
     String suffix() {
-        return path.substring(path.indexOf('}') + 1);
+        return path.substring(path.lastIndexOf('}') + 1);
     }
 
     boolean matches(String requested) {
@@ -187,6 +193,7 @@ public record Route(
                 ? requested.equals(path)
                 : requested.regionMatches(0, path, 0, path.indexOf('{'))
                         && requested.endsWith(suffix())
-                        && requested.length() >= prefix().length() + suffix().length();
+                        && requested.length() >= prefix().length() + suffix().length()
+                        && requested.indexOf(infix(), prefix().length(), requested.length() - suffix().length()) >= 0;
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.sidecar.kv;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.config.HeapShares;
+import io.murmur.hierarchical.aggregate.AggregateKey;
 import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -124,7 +125,7 @@ public final class Entries {
     }
 
     /** Waits until {@code copies} agents have the entry. Throws on timeout. */
-    void awaitCopies(Entry entry, int copies, Duration within) throws ApiException {
+    public void awaitCopies(Entry entry, int copies, Duration within) throws ApiException {
         if (copies == 1) {
             return;
         }
@@ -177,7 +178,12 @@ public final class Entries {
     /** Returns whether this is an agent's internal entry. These are hidden unless a client selects them. */
     public static boolean isReserved(Entry entry) {
         OwnedName owned = OwnedName.read(entry.keyBytes());
-        return owned == null ? PartKey.isPart(entry) : owned.isReserved();
+        return owned == null ? entry.scope() == Scope.SWARM && hasOwnRoutes(entry.keyBytes()) : owned.isReserved();
+    }
+
+    /** Returns whether a key belongs to a value that merges or to an aggregate. */
+    static boolean hasOwnRoutes(byte[] key) {
+        return key.length > 0 && key[0] == 0 && (PartKey.isPart(key) || AggregateKey.matches(key));
     }
 
     private static boolean matches(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {
@@ -240,7 +246,7 @@ public final class Entries {
     }
 
     /** A write at an agent that the swarm refuses would spread later, even after a revocation and a new identity. */
-    static void requireAdmitted(Node node) throws ApiException {
+    public static void requireAdmitted(Node node) throws ApiException {
         String reason = node.troubles().reason(Trouble.ADMISSION);
         if (!reason.isEmpty()) {
             throw new ApiException(Problem.of(ProblemKind.NOT_ADMITTED, reason));
@@ -295,7 +301,7 @@ public final class Entries {
         }
     }
 
-    Problem problemFor(WriteRejection reason) {
+    public Problem problemFor(WriteRejection reason) {
         return switch (reason) {
             case KEY_SIZE ->
                 Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");

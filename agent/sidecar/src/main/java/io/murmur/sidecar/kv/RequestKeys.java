@@ -1,6 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
@@ -75,9 +74,10 @@ public final class RequestKeys {
             throw new ApiException(
                     Problem.of(ProblemKind.RESERVED, "choose a name that does not begin with " + OwnedName.RESERVED));
         }
-        if (PartKey.isPart(key)) {
+        if (Entries.hasOwnRoutes(key)) {
             throw new ApiException(Problem.of(
-                    ProblemKind.RESERVED, "this key is a part of a value that merges; use the routes of its kind"));
+                    ProblemKind.RESERVED,
+                    "this key belongs to a value that merges or to an aggregate; use their routes"));
         }
         return key;
     }

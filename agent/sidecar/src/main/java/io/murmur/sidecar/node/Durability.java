@@ -3,6 +3,7 @@ package io.murmur.sidecar.node;
 import io.murmur.config.Config;
 import io.murmur.config.Config.Sync;
 import io.murmur.config.Config.WhenFailed;
+import io.murmur.hierarchical.merging.ChangeOutcome;
 import io.murmur.protocol.agent.BatchOutcome;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.health.Trouble;
@@ -44,7 +45,10 @@ final class Durability {
 
     /** Completes with a write's outcome, after a sync if the configuration requires one. */
     <T> CompletableFuture<T> acknowledge(T outcome) {
-        boolean written = outcome instanceof Outcome.Written || outcome instanceof BatchOutcome.Written;
+        boolean written = outcome instanceof Outcome.Written
+                || outcome instanceof BatchOutcome.Written
+                || outcome instanceof ChangeOutcome.Written
+                || outcome instanceof ChangeOutcome.Unchanged; // the part that it relies on may not be on disk yet
         if (settings.sync() != Sync.ALWAYS || !written) {
             return CompletableFuture.completedFuture(outcome);
         }

@@ -29,6 +29,8 @@ import io.murmur.sidecar.ledger.LedgerRoutes;
 import io.murmur.sidecar.legacy.RemoteAgents;
 import io.murmur.sidecar.legacy.SwarmCopies;
 import io.murmur.sidecar.log.IsolationWatch;
+import io.murmur.sidecar.merging.MergingRequests;
+import io.murmur.sidecar.merging.MergingRoutes;
 import io.murmur.sidecar.node.MemoryTrouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
@@ -135,6 +137,8 @@ final class Features {
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
         Watches watches = add(new Watches(node, feed, keys));
+        MergingRequests merging = new MergingRequests(node, entries, signals);
+        add(new MergingRoutes(merging, watches));
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));

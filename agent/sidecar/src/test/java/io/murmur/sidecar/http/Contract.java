@@ -99,11 +99,7 @@ final class Contract {
             return paths.get(requested);
         }
         return paths.properties().stream()
-                .filter(path -> path.getKey().contains("{")
-                        && requested.startsWith(
-                                path.getKey().substring(0, path.getKey().indexOf('{')))
-                        && requested.endsWith(
-                                path.getKey().substring(path.getKey().indexOf('}') + 1)))
+                .filter(path -> requested.matches(path.getKey().replaceAll("\\{\\w+}", ".*")))
                 .max(Comparator.comparingInt(path -> path.getKey().length()))
                 .map(Map.Entry::getValue)
                 .orElse(DOCUMENT.path("nowhere"));

@@ -30,10 +30,14 @@ class ContractIT {
                 assertEquals(200, api.put("/v1/entries/a/key", "value").statusCode());
                 assertEquals("change", events.next().name());
             }
+            call(api, "POST /v1/maxima/{maximum}");
+            call(api, "POST /v1/minima/{minimum}");
             for (String request : Contract.requests()) {
                 if (!request.endsWith("/watch") && !request.equals("GET /v1/events")) { // streams never finish
                     api.put("/v1/entries/a/key", "value"); // an earlier request may have deleted it
                     api.put("/v1/services/web", SERVICE);
+                    api.put("/v1/sets/blocked/elements/a/b", "");
+                    api.put("/v1/maps/owners/fields/a/b", "value");
                     call(api, request);
                 }
             }
@@ -44,6 +48,7 @@ class ContractIT {
         return switch (request) {
             case "POST /v1/entries" -> "{\"changes\": [{\"key\": \"a/key\", \"value\": \"one\"}]}";
             case "PUT /v1/services/{service}" -> SERVICE;
+            case "POST /v1/maxima/{maximum}", "POST /v1/minima/{minimum}" -> "{\"value\": 7}";
             default -> request.startsWith("PUT") ? "value" : "";
         };
     }
@@ -53,6 +58,12 @@ class ContractIT {
         String path = request.substring(method.length() + 1)
                 .replace("{key}", "a/key")
                 .replace("{service}", "web")
+                .replace("{set}", "blocked")
+                .replace("{element}", "a/b")
+                .replace("{map}", "owners")
+                .replace("{field}", "a/b")
+                .replace("{maximum}", "highest")
+                .replace("{minimum}", "lowest")
                 .replace("{tag}", "role")
                 .replace("{id}", "0")
                 .replace("{session}", "0")

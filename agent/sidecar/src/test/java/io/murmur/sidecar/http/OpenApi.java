@@ -104,10 +104,10 @@ final class OpenApi {
     private Map<String, Object> operation(Route route) {
         Map<String, Object> operation = Ordered.map("operationId", id(route), "summary", route.summary());
         List<Object> parameters = new ArrayList<>();
-        if (route.path().contains("{")) {
-            String name = route.path()
-                    .substring(route.prefix().length() + 1, route.path().indexOf('}'));
-            parameters.add(pathParameter(route, name));
+        for (String part : route.path().split("/", -1)) {
+            if (part.startsWith("{")) {
+                parameters.add(pathParameter(route, part.substring(1, part.length() - 1)));
+            }
         }
         // A parameter name can mean different things on different routes, so none is shared.
         route.parameters().forEach(parameter -> parameters.add(described(parameter)));
@@ -153,12 +153,12 @@ final class OpenApi {
                 "required",
                 true,
                 "description",
-                pathDescription(route),
+                pathDescription(route, name),
                 "schema",
                 Map.of("type", "string"));
     }
 
-    private static String pathDescription(Route route) {
+    private static String pathDescription(Route route, String name) {
         String path = route.path().substring("/v1/".length(), route.path().indexOf('}') + 1);
         return switch (path) {
             case "events/{name}" -> "The name of the event.";
@@ -168,13 +168,16 @@ final class OpenApi {
             case "join-tokens/{id}" -> "The id of the join token, as listed by `GET /v1/join-tokens`.";
             case "keys/{id}" -> "The id of the swarm key, as listed by `GET /v1/keys`.";
             default ->
-                switch (path.substring(path.indexOf('{'))) {
+                switch ("{" + name + "}") {
                     case "{key}" -> "The key. A `/` in it may be literal or encoded as `%2F`.";
                     case "{question}" -> "The id of the question, or a unique prefix of it.";
                     case "{service}" -> "The name of the service.";
                     case "{session}" -> "The id of the session.";
                     case "{restore}" -> "The id of the restore.";
                     case "{lock}" -> "The name of the lock.";
+                    case "{set}", "{map}", "{maximum}", "{minimum}" ->
+                        "The name of the " + name + ". Encode a `/` in it as `%2F`.";
+                    case "{element}", "{field}" -> "The " + name + ". A `/` in it may be literal or encoded as `%2F`.";
                     case "{tag}" -> "The name of the tag.";
                     case "{voter}" -> "The name or id of the voter.";
                     default -> throw new AssertionError("describe the parameter of " + route.path() + " here");

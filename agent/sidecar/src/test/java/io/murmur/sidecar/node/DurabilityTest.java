@@ -10,6 +10,7 @@ import io.murmur.config.Config;
 import io.murmur.config.Config.Sync;
 import io.murmur.config.Config.WhenFailed;
 import io.murmur.config.ConfigDuration;
+import io.murmur.hierarchical.merging.ChangeOutcome;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -21,6 +22,7 @@ import io.murmur.sidecar.store.FaultyDisk.Fault;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.store.StoreException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,20 @@ class DurabilityTest {
                             .join());
             FaultyDisk.inject(Fault.NONE);
             assertEquals(written, always.acknowledge(written).join());
+        }
+    }
+
+    @Test
+    void syncAlwaysCoversValuesThatMerge() throws StoreException {
+        try (Store store = FaultyDisk.store(directory, troubles)) {
+            Durability always = durability(Sync.ALWAYS, WhenFailed.ACCEPT, store);
+            FaultyDisk.inject(Fault.FULL);
+            store.saveIncarnation(1);
+
+            assertThrows(
+                    CompletionException.class,
+                    () -> always.acknowledge(new ChangeOutcome.Written(List.of()))
+                            .join());
         }
     }
 

@@ -4,8 +4,16 @@ import static io.murmur.sidecar.upgrade.MixedAgents.FLAT;
 import static io.murmur.sidecar.upgrade.MixedAgents.TREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.hierarchical.merging.MergingValues;
+import io.murmur.hierarchical.merging.counter.Counter;
+import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +50,44 @@ class EarlierReleaseIT {
             agents.awaitServices();
             agents.kill(3);
             agents.awaitServices();
+        }
+    }
+
+    @Test
+    void anOldAgentPassesOnValuesThatMerge(@TempDir Path folder) throws Exception {
+        try (MixedAgents agents = new MixedAgents(folder)) {
+            agents.startOld(0, FLAT, 0);
+            agents.start(1, FLAT, 0);
+            Sidecar writer = Objects.requireNonNull(agents.current().get(1));
+            for (String command : List.of(
+                    "set add s kept",
+                    "set add s gone",
+                    "set remove s gone",
+                    "map put m f old",
+                    "map put m f new",
+                    "max raise x 4",
+                    "min lower n -4")) {
+                CommandRun.at(writer, command.split(" ", -1)).expect(0);
+            }
+            writer.node()
+                    .write((agent, now) -> MergingValues.of(agent).add(agent, now, "c", 3, null))
+                    .get();
+            Eventually.until(() -> writer.node().view().parts().count(ValueKind.COUNTER) == 1);
+            Eventually.until(() -> agents.api(0).root().equals(agents.api(1).root()));
+            agents.leave(1);
+
+            agents.start(2, FLAT, 0);
+            Sidecar reader = Objects.requireNonNull(agents.current().get(2));
+            Map.of("set list s", "kept", "map get m f", "new", "max get x", "4", "min get n", "-4")
+                    .forEach((command, value) ->
+                            Eventually.until(() -> CommandRun.at(reader, (command + " --verify").split(" ", -1))
+                                    .out()
+                                    .startsWith(value + "\nverified: 1 part")));
+            Eventually.until(() -> Counter.read(reader.node().view().parts(), "c")
+                            .total()
+                            .sum()
+                            .intValueExact()
+                    == 3);
         }
     }
 

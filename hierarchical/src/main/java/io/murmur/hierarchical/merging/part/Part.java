@@ -36,23 +36,26 @@ public record Part(ValueKind kind, String name, Bytes element, Entry entry) {
 
     /** Decodes an entry. Returns null unless it is a live and well-formed part. */
     public static @Nullable Part read(Entry entry) {
+        Part part = entry.kind() == Kind.INLINE ? readKey(entry) : null;
+        return part != null && part.hasValidValue() ? part : null;
+    }
+
+    /** Decodes only the key, to find what a tombstone deletes. Returns null unless it is well formed. */
+    public static @Nullable Part readKey(Entry entry) {
         byte[] key = entry.keyBytes();
-        int at = entry.scope() == Scope.SWARM && entry.kind() == Kind.INLINE ? PartKey.kindAt(key) : -1;
-        if (at < 0 || key.length < at + 2) {
+        boolean marked = entry.scope() == Scope.SWARM && key.length >= PartKey.NAME_AT && PartKey.isPart(key);
+        ValueKind kind = marked ? ValueKind.of(key[PartKey.KIND_AT]) : null;
+        if (kind == null) {
             return null;
         }
-        ValueKind kind = ValueKind.of(key[at]);
-        if (kind == null || (kind != ValueKind.COUNTER && entry.isOwned())) {
-            return null;
-        }
-        int restAt = at + 2 + (key[at + 1] & 0xff);
+        int restAt = PartKey.NAME_AT + (key[PartKey.NAME_AT - 1] & 0xff);
         int restEnd = key.length - (kind.isTagged() ? Long.BYTES : 0);
-        String name = restAt > restEnd ? null : text(Arrays.copyOfRange(key, at + 2, restAt));
+        String name = restAt > restEnd ? null : text(Arrays.copyOfRange(key, PartKey.NAME_AT, restAt));
         if (name == null || !PartKey.isName(name)) {
             return null;
         }
         Part part = new Part(kind, name, Bytes.copyOf(key, restAt, restEnd - restAt), entry);
-        return part.isWellFormed() ? part : null;
+        return part.hasValidElement() ? part : null;
     }
 
     private static @Nullable String text(byte[] bytes) {
@@ -60,13 +63,20 @@ public record Part(ValueKind kind, String name, Bytes element, Entry entry) {
         return Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8)) ? text : null;
     }
 
-    private boolean isWellFormed() {
+    private boolean hasValidElement() {
         if (!kind.isTagged()) {
-            return kind == ValueKind.COUNTER || (element.length() == Long.BYTES && entry.valueLength() == 0);
+            return kind == ValueKind.COUNTER || element.length() == Long.BYTES;
+        }
+        String text = text(element.toArray());
+        return text != null && isElement(text);
+    }
+
+    private boolean hasValidValue() {
+        if (!kind.isTagged()) {
+            return kind == ValueKind.COUNTER || entry.valueLength() == 0;
         }
         byte[] value = entry.value();
-        String text = text(element.toArray());
-        if (text == null || !isElement(text) || value.length == 0 || (value[0] & 0xff) > SUPERSEDED_MAX) {
+        if (value.length == 0 || (value[0] & 0xff) > SUPERSEDED_MAX) {
             return false;
         }
         return kind == ValueKind.SET ? value.length == headerBytes(value) : value.length >= headerBytes(value);

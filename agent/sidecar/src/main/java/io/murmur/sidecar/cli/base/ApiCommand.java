@@ -107,8 +107,13 @@ public abstract class ApiCommand implements Callable<Integer> {
      */
     public void warnIfPartial(@Nullable CoverageDocument coverage) {
         if (coverage != null && coverage.partial()) {
-            spec.commandLine().getErr().println("murmur: the answer is partial: " + coverage.explanation());
+            warn("the answer is partial: " + coverage.explanation());
         }
+    }
+
+    /** Prints a remark on standard error, so that standard output holds only the result. */
+    public void warn(String remark) {
+        spec.commandLine().getErr().println("murmur: " + remark);
     }
 
     /** Reads a file to send to the agent unchanged. */

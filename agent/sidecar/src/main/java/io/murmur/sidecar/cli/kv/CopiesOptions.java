@@ -3,7 +3,7 @@ package io.murmur.sidecar.cli.kv;
 import picocli.CommandLine.Option;
 
 /** The number of agents that must have a write before the command returns. */
-final class CopiesOptions {
+public final class CopiesOptions {
     @Option(
             names = "--copies",
             paramLabel = "N",
@@ -11,7 +11,7 @@ final class CopiesOptions {
     private int copies = 1;
 
     /** Returns the query parameter with a leading ampersand; empty for the default. */
-    String parameter() {
+    public String parameter() {
         return copies == 1 ? "" : "&copies=" + copies;
     }
 }

@@ -1,0 +1,217 @@
+package io.murmur.sidecar.cli.merging;
+
+import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.cli.kv.CopiesOptions;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.merging.MergingDocuments.ConcurrentValueDocument;
+import io.murmur.sidecar.merging.MergingDocuments.FieldChangeDocument;
+import io.murmur.sidecar.merging.MergingDocuments.FieldDocument;
+import io.murmur.sidecar.merging.MergingDocuments.MapDocument;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "map",
+        description = {
+            "Change and read maps, which merge concurrent changes.",
+            "Without a command, lists the names of the maps."
+        },
+        subcommands = {
+            MapCommand.Put.class,
+            MapCommand.Get.class,
+            MapCommand.Remove.class,
+            MapCommand.ListAll.class,
+            MapCommand.Watch.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur map put owners billing ada", "  murmur map list owners"})
+public final class MapCommand extends ApiCommand {
+    @Mixin
+    private PageOptions page = new PageOptions();
+
+    @Override
+    public Integer call() {
+        return page.listNames(this, "/v1/maps");
+    }
+
+    private static String path(String name) {
+        return "/v1/maps/" + Client.escaped(name);
+    }
+
+    private static String path(String name, String field) {
+        return path(name) + "/fields/" + Client.escaped(field) + "?";
+    }
+
+    static void check(ProofOptions proofs, String name, FieldDocument field) {
+        proofs.check(ValueKind.MAP, name, field, field.proofs(), parts -> {
+            parts.forEach(part -> proofs.checkSame(field.field(), part.text()));
+            return FieldDocument.of(parts, field.proofs());
+        });
+    }
+
+    private static List<String> concurrent(FieldDocument field) {
+        return Objects.requireNonNullElse(field.concurrent(), List.<ConcurrentValueDocument>of()).stream()
+                .map(ConcurrentValueDocument::content)
+                .toList();
+    }
+
+    private static void print(MapDocument map, PrintWriter out) {
+        boolean conflicts = map.fields().stream().anyMatch(field -> field.concurrent() != null);
+        Table table = conflicts ? new Table("FIELD", "VALUE", "CONCURRENT") : new Table("FIELD", "VALUE");
+        for (FieldDocument field : map.fields()) {
+            table.row(field.field(), field.content(), String.join(", ", concurrent(field)));
+        }
+        table.print(out);
+    }
+
+    @Command(
+            name = "put",
+            description = "Write a field of a map. It replaces every value of the field that this agent has seen.")
+    static final class Put extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "FIELD", description = "The field to write.")
+        private String field = "";
+
+        @Parameters(
+                index = "2",
+                arity = "0..1",
+                paramLabel = "VALUE",
+                description = "The value, unless --file is given.")
+        private @Nullable String value;
+
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                description = "Read the value from this file, or from standard input if FILE is -.")
+        private @Nullable String file;
+
+        @Mixin
+        private CopiesOptions copies = new CopiesOptions();
+
+        @Override
+        public Integer call() {
+            if ((value == null) == (file == null)) {
+                throw new Failure(Failure.MISUSE, "map put needs either a VALUE or --file");
+            }
+            byte[] body = value != null
+                    ? value.getBytes(StandardCharsets.UTF_8)
+                    : new InputFile(String.valueOf(file)).bytes();
+            show(
+                    client().put(path(name, field) + copies.parameter(), body, Map.of()),
+                    FieldChangeDocument.class,
+                    (_, out) -> out.println(field + " written to " + name));
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "get",
+            description = "Print the latest value of a field. Any that were written concurrently go to standard error.")
+    static final class Get extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "FIELD", description = "The field to read.")
+        private String field = "";
+
+        @Mixin
+        private ProofOptions proofs = new ProofOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().get(path(name, field) + proofs.parameter());
+            FieldDocument found = Json.read(response, FieldDocument.class);
+            proofs.checkSame(field, found.field());
+            check(proofs, name, found);
+            if (json()) {
+                out().println(response);
+            } else {
+                String text = found.value();
+                out().printValue(
+                                text == null
+                                        ? Base64.getDecoder().decode(found.valueBase64())
+                                        : text.getBytes(StandardCharsets.UTF_8));
+                concurrent(found).forEach(value -> warn("another value was written concurrently: " + value));
+            }
+            proofs.report(this);
+            return 0;
+        }
+    }
+
+    @Command(name = "remove", description = "Remove a field from a map. A concurrent write survives.")
+    static final class Remove extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "FIELD", description = "The field to remove.")
+        private String field = "";
+
+        @Mixin
+        private CopiesOptions copies = new CopiesOptions();
+
+        @Override
+        public Integer call() {
+            show(
+                    client().delete(path(name, field) + copies.parameter(), Map.of()),
+                    FieldChangeDocument.class,
+                    (_, out) -> out.println(field + " removed from " + name));
+            return 0;
+        }
+    }
+
+    @Command(name = "list", description = "List the fields of a map with their values.")
+    static final class ListAll extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
+        private String name = "";
+
+        @Mixin
+        private PageOptions page = new PageOptions();
+
+        @Mixin
+        private ProofOptions proofs = new ProofOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().get(path(name) + page.query() + "&" + proofs.parameter());
+            Json.read(response, MapDocument.class).fields().forEach(field -> check(proofs, name, field));
+            MapDocument map = show(response, MapDocument.class, MapCommand::print);
+            proofs.report(this);
+            PageOptions.warnIfMore(this, map.next());
+            return 0;
+        }
+    }
+
+    @Command(name = "watch", description = "Print the changes to a map as they reach this agent, until interrupted.")
+    static final class Watch extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
+        private String name = "";
+
+        @Mixin
+        private WatchOptions watch = new WatchOptions();
+
+        @Override
+        public Integer call() throws IOException {
+            return watch.follow(this, path(name) + "/watch", FieldChangeDocument.class, change -> {
+                FieldDocument current = change.current();
+                return change.change() + " " + change.field() + (current == null ? "" : " = " + current.content());
+            });
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.murmur.sidecar.cli.merging;
+
+import io.murmur.hierarchical.merging.part.Part;
+import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.security.ProofCheck;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that verify the parts of a value locally, without trusting the agent's reading of them. */
+public final class ProofOptions {
+    @Option(
+            names = "--verify",
+            description =
+                    "Verify each part's signature and Merkle proof, against the swarm root that the agent reports.")
+    private boolean verify;
+
+    @Option(
+            names = "--root",
+            paramLabel = "HEX",
+            description = "Verify against this swarm root, obtained from a source that you trust.")
+    private @Nullable String root;
+
+    private boolean unsigned;
+    private int verified;
+
+    public boolean isWanted() {
+        return verify || root != null;
+    }
+
+    /** Returns the query parameter, without a separator. */
+    public String parameter() {
+        return "proof=" + isWanted();
+    }
+
+    /**
+     * Verifies proofs, and returns the parts that they show.
+     *
+     * @throws Failure if there is no proof, or one fails or belongs to another value
+     */
+    public List<Part> parts(ValueKind kind, String name, @Nullable List<ProofDocument> proofs) {
+        if (proofs == null || proofs.isEmpty()) {
+            throw notProved("the agent returned no proof");
+        }
+        List<Part> parts = new ArrayList<>();
+        for (ProofDocument proof : proofs) {
+            Part part = part(proof);
+            if (part == null || part.kind() != kind || !part.name().equals(name)) {
+                throw notProved("the agent returned a proof of something else");
+            }
+            ProofCheck.Finding finding = ProofCheck.check(
+                    Scope.SWARM, part.entry().keyBytes(), proof.proof(), proof.entry(), trustedRoot(proof));
+            if (!finding.holds()) {
+                throw new Failure(Failure.NEGATIVE, finding.message());
+            }
+            unsigned |= part.entry().sealLength() == 0;
+            verified++;
+            parts.add(part);
+        }
+        return parts;
+    }
+
+    /** If verification is wanted, fails unless a document is the one that its proved parts give. */
+    <T> void check(
+            ValueKind kind,
+            String name,
+            T document,
+            @Nullable List<ProofDocument> proofs,
+            Function<List<Part>, T> reader) {
+        if (isWanted() && !document.equals(reader.apply(parts(kind, name, proofs)))) {
+            throw notProved("the response differs from its parts");
+        }
+    }
+
+    /** If verification is wanted, fails unless the response is about the requested element. */
+    void checkSame(String requested, String returned) {
+        if (isWanted() && !requested.equals(returned)) {
+            throw notProved("the agent returned a proof of something else");
+        }
+    }
+
+    /** Prints what was verified, if anything was wanted. */
+    public void report(ApiCommand command) {
+        if (isWanted() && !command.json()) {
+            command.out()
+                    .println(
+                            verified == 0
+                                    ? "nothing to verify: absence cannot be proved"
+                                    : "verified: " + verified + (verified == 1 ? " part is" : " parts are")
+                                            + " under the swarm root"
+                                            + (unsigned ? "; some have no signature" : ", with valid signatures"));
+        }
+    }
+
+    private static @Nullable Part part(ProofDocument proof) {
+        try {
+            byte[] bytes = Base64.getDecoder().decode(Objects.requireNonNullElse(proof.entry(), ""));
+            return Entry.decode(bytes, 0, bytes.length, new Hasher(), Limits.DEFAULT)
+                            instanceof Entry.Decoding.Decoded(Entry entry)
+                    ? Part.read(entry)
+                    : null;
+        } catch (IllegalArgumentException e) {
+            throw notProved("the entry is not Base64");
+        }
+    }
+
+    private Hash trustedRoot(ProofDocument proof) {
+        try {
+            return Hash.parse(root == null ? proof.root() : root);
+        } catch (IllegalArgumentException e) {
+            throw root == null
+                    ? notProved("the root is malformed")
+                    : new Failure(Failure.MISUSE, "--root: " + e.getMessage());
+        }
+    }
+
+    private static Failure notProved(String reason) {
+        return new Failure(Failure.NEGATIVE, "NOT PROVED: " + reason);
+    }
+}

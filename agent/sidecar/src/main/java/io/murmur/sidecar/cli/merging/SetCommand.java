@@ -1,0 +1,163 @@
+package io.murmur.sidecar.cli.merging;
+
+import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.kv.CopiesOptions;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.merging.MergingDocuments.ElementChangeDocument;
+import io.murmur.sidecar.merging.MergingDocuments.ElementDocument;
+import io.murmur.sidecar.merging.MergingDocuments.SetDocument;
+import java.io.IOException;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "set",
+        description = {
+            "Change and read sets, which merge concurrent changes.",
+            "Without a command, lists the names of the sets."
+        },
+        subcommands = {
+            SetCommand.Add.class,
+            SetCommand.Remove.class,
+            SetCommand.Contains.class,
+            SetCommand.ListAll.class,
+            SetCommand.Watch.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur set add blocked 10.0.0.7", "  murmur set list blocked"})
+public final class SetCommand extends ApiCommand {
+    @Mixin
+    private PageOptions page = new PageOptions();
+
+    @Override
+    public Integer call() {
+        return page.listNames(this, "/v1/sets");
+    }
+
+    private static String path(String name) {
+        return "/v1/sets/" + Client.escaped(name);
+    }
+
+    private static String path(String name, String element) {
+        return path(name) + "/elements/" + Client.escaped(element) + "?";
+    }
+
+    private static void check(ProofOptions proofs, String name, ElementDocument element) {
+        proofs.check(
+                ValueKind.SET,
+                name,
+                element,
+                element.proofs(),
+                parts -> ElementDocument.of(parts.getFirst(), element.proofs()));
+    }
+
+    @Command(name = "add", description = "Add an element to a set.")
+    static final class Add extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to add.")
+        private String element = "";
+
+        @Mixin
+        private CopiesOptions copies = new CopiesOptions();
+
+        @Override
+        public Integer call() {
+            show(
+                    client().put(path(name, element) + copies.parameter(), new byte[0], Map.of()),
+                    ElementChangeDocument.class,
+                    (_, out) -> out.println(element + " added to " + name));
+            return 0;
+        }
+    }
+
+    @Command(name = "remove", description = "Remove an element from a set. A concurrent addition survives.")
+    static final class Remove extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to remove.")
+        private String element = "";
+
+        @Mixin
+        private CopiesOptions copies = new CopiesOptions();
+
+        @Override
+        public Integer call() {
+            show(
+                    client().delete(path(name, element) + copies.parameter(), Map.of()),
+                    ElementChangeDocument.class,
+                    (_, out) -> out.println(element + " removed from " + name));
+            return 0;
+        }
+    }
+
+    @Command(name = "contains", description = "Check whether a set contains an element. Exits with 1 if it does not.")
+    static final class Contains extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to look for.")
+        private String element = "";
+
+        @Mixin
+        private ProofOptions proofs = new ProofOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().get(path(name, element) + proofs.parameter());
+            ElementDocument found = Json.read(response, ElementDocument.class);
+            proofs.checkSame(element, found.element());
+            check(proofs, name, found);
+            out().println(json() ? response : element + " is in " + name);
+            proofs.report(this);
+            return 0;
+        }
+    }
+
+    @Command(name = "list", description = "List the elements of a set, one a line.")
+    static final class ListAll extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
+        private String name = "";
+
+        @Mixin
+        private PageOptions page = new PageOptions();
+
+        @Mixin
+        private ProofOptions proofs = new ProofOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().get(path(name) + page.query() + "&" + proofs.parameter());
+            SetDocument set = Json.read(response, SetDocument.class);
+            set.elements().forEach(element -> check(proofs, name, element));
+            show(response, SetDocument.class, (_, out) -> set.elements().forEach(each -> out.println(each.element())));
+            proofs.report(this);
+            PageOptions.warnIfMore(this, set.next());
+            return 0;
+        }
+    }
+
+    @Command(name = "watch", description = "Print the changes to a set as they reach this agent, until interrupted.")
+    static final class Watch extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
+        private String name = "";
+
+        @Mixin
+        private WatchOptions watch = new WatchOptions();
+
+        @Override
+        public Integer call() throws IOException {
+            return watch.follow(
+                    this,
+                    path(name) + "/watch",
+                    ElementChangeDocument.class,
+                    change -> change.change() + " " + change.element());
+        }
+    }
+}

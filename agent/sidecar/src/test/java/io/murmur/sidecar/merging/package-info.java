@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.merging;
+
+import org.jspecify.annotations.NullMarked;

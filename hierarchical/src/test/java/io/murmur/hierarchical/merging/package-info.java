@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.hierarchical.merging;
+
+import org.jspecify.annotations.NullMarked;
