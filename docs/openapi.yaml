@@ -3693,6 +3693,382 @@ paths:
           description: "`watchers`: Too many watches."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/aggregates:
+    get:
+      operationId: getAggregates
+      summary: Lists the definitions of the swarm's aggregates.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Aggregates"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/aggregates/{aggregate}:
+    put:
+      operationId: putAggregatesByAggregate
+      summary: "Defines an aggregate of the values that agents report under a name, or changes its definition."
+      parameters:
+        - name: aggregate
+          in: path
+          required: true
+          description: "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`."
+          schema:
+            type: string
+        - name: with
+          in: query
+          required: false
+          description: "What to compute besides count, sum, mean and extremes: `plain` (nothing), `top:K` (K up to 32), `histogram` or `distinct`. With `text`, agents report texts, and the distinct ones are counted."
+          schema:
+            type: string
+            default: plain
+        - name: publish
+          in: query
+          required: false
+          description: "Whether the leader of a tree writes the figures into an entry, which agents read instead of gathering."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AggregateDefinition"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`aggregate-kind`: Wrong kind of value."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `aggregates`: Too many aggregates."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+    get:
+      operationId: getAggregatesByAggregate
+      summary: Returns the figures of an aggregate over all live agents.
+      parameters:
+        - name: aggregate
+          in: path
+          required: true
+          description: "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`."
+          schema:
+            type: string
+        - name: quantiles
+          in: query
+          required: false
+          description: "Up to 32 comma-separated fractions from 0 to 1, for an aggregate with a histogram."
+          schema:
+            type: string
+            default: "0.5,0.9,0.95,0.99"
+        - name: fresh
+          in: query
+          required: false
+          description: Whether to gather the figures even if they are published.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to gather signed figures, with a proof that an agent's value is part of them."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: agent
+          in: query
+          required: false
+          description: The name or id of the agent whose value to prove; by default this agent. Implies `proof`.
+          schema:
+            type: string
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Aggregate"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteAggregatesByAggregate
+      summary: Deletes the definition of an aggregate. Agents keep their values.
+      parameters:
+        - name: aggregate
+          in: path
+          required: true
+          description: "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`."
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AggregateDefinition"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/aggregates/{aggregate}/watch:
+    get:
+      operationId: getAggregatesByAggregateWatch
+      summary: "Watches the figures of an aggregate, as server-sent events."
+      parameters:
+        - name: aggregate
+          in: path
+          required: true
+          description: "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`."
+          schema:
+            type: string
+        - name: quantiles
+          in: query
+          required: false
+          description: "Up to 32 comma-separated fractions from 0 to 1, for an aggregate with a histogram."
+          schema:
+            type: string
+            default: "0.5,0.9,0.95,0.99"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: aggregate
+                  description: "The current figures: at the start, and after each change."
+                  data:
+                    $ref: "#/components/schemas/Aggregate"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/reports:
+    get:
+      operationId: getReports
+      summary: Returns the values that this agent reports.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReportedValues"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/aggregates/{aggregate}/value:
+    put:
+      operationId: putAggregatesByAggregateValue
+      summary: "Reports the decimal number in the body as this agent's value, until it is withdrawn or the agent stops."
+      parameters:
+        - name: aggregate
+          in: path
+          required: true
+          description: "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`."
+          schema:
+            type: string
+        - name: text
+          in: query
+          required: false
+          description: "Whether the body is a text of up to 1,024 bytes, for a distinct count, rather than a number."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReportedValues"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`aggregate-kind`: Wrong kind of value."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `aggregates`: Too many aggregates."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteAggregatesByAggregateValue
+      summary: "Withdraws this agent's value, if it has one."
+      parameters:
+        - name: aggregate
+          in: path
+          required: true
+          description: "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`."
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReportedValues"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/choose:
     get:
       operationId: getChoose
@@ -3710,7 +4086,7 @@ paths:
         - name: by
           in: query
           required: false
-          description: "The ranking criteria: `load`, `latency` or both, comma-separated and optionally weighted, such as `load:3,latency`. By default all agents rank equally."
+          description: "Up to eight comma-separated criteria, such as `load:3,disk,queue:2:low`: `load`, `latency`, or the name of a reported number. Each may have a weight. A reported number may end with `:high` (the default), `:low` or `:WORST..BEST`. By default all agents rank equally."
           schema:
             type: string
         - name: spread
@@ -4712,6 +5088,93 @@ components:
           items:
             type: string
           description: "the names of those, up to 20"
+    Aggregate:
+      description: An aggregate of the live agents.
+      type: object
+      required:
+        - definition
+      properties:
+        definition:
+          $ref: "#/components/schemas/AggregateDefinition"
+          description: what is computed
+        figures:
+          $ref: "#/components/schemas/AggregateFigures"
+          description: "the result; absent only in a watch, after the aggregate was deleted"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: "whom the figures cover, and their age; absent if they are"
+        proof:
+          type: string
+          description: "the signed figures and the chain from an agent's value to them, in Base64; only if requested"
+    AggregateDefinition:
+      description: The definition of an aggregate.
+      type: object
+      required:
+        - name
+        - shape
+        - publish
+      properties:
+        name:
+          type: string
+          description: the name under which agents report
+        shape:
+          type: string
+          description: "`plain`, `top:K`, `histogram`, `distinct` or `text`"
+        publish:
+          type: boolean
+          description: whether the leader of a tree writes the figures into an entry
+    AggregateFigures:
+      description: "The figures of an aggregate. Numbers have up to six decimal places, and a sum may have more digits than a double."
+      type: object
+      required:
+        - count
+        - error
+      properties:
+        count:
+          type: integer
+          format: int32
+          description: the number of agents that report a value
+        sum:
+          type: number
+          description: the exact sum; absent for texts
+        mean:
+          type: number
+          description: "rounded to six decimal places; absent for texts, and if no agent reports"
+        min:
+          type: number
+          description: the lowest number; absent if the mean is
+        max:
+          type: number
+          description: the highest number; absent if the mean is
+        quantiles:
+          type: array
+          items:
+            $ref: "#/components/schemas/Quantile"
+          description: only with `histogram`; empty if no agent reports
+        top:
+          type: array
+          items:
+            $ref: "#/components/schemas/TopValue"
+          description: "the highest numbers, highest first; only with `top:K`"
+        distinct:
+          type: integer
+          format: int64
+          description: the number of different values; only with `distinct` and `text`
+        error:
+          type: number
+          format: double
+          description: "a fraction: the bound on the error of the quantiles, or the standard error of the distinct count; 0 if all figures are exact"
+    Aggregates:
+      description: The swarm's aggregates.
+      type: object
+      required:
+        - aggregates
+      properties:
+        aggregates:
+          type: array
+          items:
+            $ref: "#/components/schemas/AggregateDefinition"
+          description: in the order of their names
     Answer:
       description: An answer to a question.
       type: object
@@ -6196,6 +6659,20 @@ components:
         ended:
           type: boolean
           description: "`true` if the entry has expired and is hidden from readers; absent otherwise. It can be proved until it is deleted, some seconds later or once all members are back"
+    Quantile:
+      description: An estimate of the lowest number that a fraction of the agents do not exceed.
+      type: object
+      required:
+        - quantile
+        - value
+      properties:
+        quantile:
+          type: number
+          format: double
+          description: "the fraction, from 0 to 1"
+        value:
+          type: number
+          description: the estimate
     Query:
       description: The responses to a query.
       type: object
@@ -6350,6 +6827,29 @@ components:
           type: integer
           format: int64
           description: how long the response took
+    ReportedValue:
+      description: A value that this agent reports.
+      type: object
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          description: its name
+        value:
+          type: number
+          description: "the number; absent for a text, of which the agent keeps only a hash"
+    ReportedValues:
+      description: The values that this agent reports.
+      type: object
+      required:
+        - values
+      properties:
+        values:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReportedValue"
+          description: in the order of their names
     Reset:
       description: The watch missed changes.
       type: object
@@ -6437,11 +6937,14 @@ components:
       properties:
         by:
           type: string
-          description: '`load` or `latency`'
+          description: "`load`, `latency`, or the name of a reported number"
         score:
           type: number
           format: double
-          description: from 0 (worst) to 1 (best); 0 if the agent does not publish its load and latency
+          description: from 0 (worst) to 1 (best); 0 if the agent does not publish this criterion
+        value:
+          type: number
+          description: "the number that the agent reported; absent if it has none, and for load and latency"
     Service:
       description: A summary of one service.
       type: object
@@ -6765,6 +7268,22 @@ components:
           additionalProperties:
             type: string
           description: the target's labels
+    TopValue:
+      description: One of the highest numbers.
+      type: object
+      required:
+        - id
+        - value
+      properties:
+        id:
+          type: string
+          description: "its agent's id, 16 hexadecimal digits"
+        name:
+          type: string
+          description: "its agent's name; absent if its group did not respond, and in published figures unless it is in this agent's group"
+        value:
+          type: number
+          description: the number
     Trail:
       description: "The proof of the current voter set, for the authority."
       type: object

@@ -15,4 +15,5 @@ operations:
   - {kind: publish, at: [0, 26], with: histogram, expect: {withinMillis: 30000}}
   - {kind: publish, at: [0, 26], reading: 1, with: distinct, expect: {withinMillis: 30000}}
   - {kind: report, at: [24, 26], share: 0.05}
+  - {kind: choose, at: [20, 25, 60], count: 5, by: "reading0:2:0..1000,reading1:1000..0"}
   - {kind: aggregate, at: [25, 30, 40, 60], with: "top:32", proof: true}

@@ -8,6 +8,7 @@ import io.murmur.hierarchical.aggregate.Definition;
 import io.murmur.hierarchical.facts.Where;
 import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.gather.query.BestQuery;
+import io.murmur.hierarchical.gather.query.Criteria;
 import io.murmur.hierarchical.gather.query.ForgetQuery;
 import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.HolderQuery;
@@ -41,6 +42,8 @@ class GatherCodecProperties {
     Arbitrary<GatherMessage> messages() {
         Arbitrary<GatherQuery<?>> queries = Arbitraries.of(
                 new MemberQuery(FILTER, -5, 20),
+                new BestQuery(
+                        FILTER, Criteria.parse("latency,disk:2:low,heat:90..-4").request(5, true, "task")),
                 new BestQuery(FILTER, new SelectionRequest(5, Map.of(Criterion.LOAD, 3), true, "task")),
                 new TallyQuery(FILTER, TallyQuery.By.KEYS),
                 new HolderQuery(Hash.of(1, 2, 3, 4), 9),

@@ -13,13 +13,16 @@ import io.murmur.hierarchical.gather.query.Page;
 import io.murmur.hierarchical.gather.query.TallyQuery;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.choice.AgentSelector;
+import io.murmur.protocol.choice.Preference;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.facts.FactPlan;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -81,21 +84,41 @@ final class GatherJudge {
         List<Member> candidates = live(matching::get)
                 .mapToObj(index -> swarm.population().member(index, 0))
                 .toList();
-        for (RankedAgent chosen : AgentSelector.of(candidates, id -> null, query.request())) {
+        for (RankedAgent chosen : select(candidates, query)) {
             int index = Population.indexOf(chosen.member().address());
             if (!listed.get(index)) {
-                to.lacks(index, truth.isCertain(index, asked) && outranksAny(chosen.member(), best, query));
+                to.lacks(
+                        index,
+                        truth.isCertain(index, asked)
+                                && outranksAny(chosen.member(), best, query)
+                                && IntStream.concat(IntStream.of(index), listed.stream())
+                                        .noneMatch(agent -> hasNewNumbers(agent, query, asked)));
             }
         }
         return String.format(Locale.ROOT, "%d of %,d", best.agents().size(), best.candidates());
     }
 
+    /** Chooses by the numbers that the agents last reported. */
+    private List<RankedAgent> select(List<Member> members, BestQuery query) {
+        Map<Long, Map<String, Long>> numbers = new HashMap<>();
+        for (Preference preference : query.request().preferences()) {
+            int number = FactPlan.readingNumber(preference.name());
+            members.forEach(member -> numbers.computeIfAbsent(member.id(), _ -> new TreeMap<>())
+                    .put(preference.name(), facts.values().latest(Population.indexOf(member.address()), number)));
+        }
+        return AgentSelector.of(members, _ -> null, id -> numbers.getOrDefault(id, Map.of()), query.request());
+    }
+
+    private boolean hasNewNumbers(int agent, BestQuery query, long asked) {
+        return !query.request().preferences().isEmpty()
+                && facts.values().outdated(agent, 0, truth, asked).findAny().isPresent();
+    }
+
     /** Returns whether a member would have been chosen before one that was, which may have died since. */
-    private static boolean outranksAny(Member member, BestQuery.Best best, BestQuery query) {
+    private boolean outranksAny(Member member, BestQuery.Best best, BestQuery query) {
         List<Member> rivals = best.agents().stream().map(RankedAgent::member).collect(Collectors.toList());
         rivals.add(member);
-        return AgentSelector.of(rivals, id -> null, query.request()).stream()
-                .anyMatch(agent -> agent.member().equals(member));
+        return select(rivals, query).stream().anyMatch(agent -> agent.member().equals(member));
     }
 
     /** Checks that the listed members are live and match, and returns their indices. */

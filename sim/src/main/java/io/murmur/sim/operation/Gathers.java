@@ -14,7 +14,6 @@ import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.MemberQuery;
 import io.murmur.hierarchical.gather.query.TallyQuery;
 import io.murmur.hierarchical.wire.Family;
-import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.state.Entry;
 import io.murmur.sim.engine.Swarm;
@@ -92,7 +91,7 @@ final class Gathers {
             case Operation.Choose choose ->
                 new BestQuery(
                         filter(choose.where()),
-                        new SelectionRequest(choose.count(), Map.of(), false, "task-" + start.round()));
+                        choose.criteria().request(choose.count(), false, "task-" + start.round()));
             case Operation.Count _ -> write == null ? null : new HolderQuery(write.key(), write.version());
             case Operation.Aggregate aggregate ->
                 new AggregateQuery(

@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.hierarchical.gather.query.Criteria;
 import io.murmur.hierarchical.summary.Shape;
 import java.util.List;
 
@@ -47,9 +48,13 @@ public sealed interface Operation {
     record Members(List<Integer> at, int agent, String where, int limit, int deadlineMillis, Expected expect)
             implements Gather {}
 
-    /** Chooses {@code count} of the live members whose tags meet the conditions. */
-    record Choose(List<Integer> at, int agent, String where, int count, int deadlineMillis, Expected expect)
-            implements Gather {}
+    /** Chooses {@code count} of the live members whose tags meet the conditions, ranked {@code by} readings. */
+    record Choose(List<Integer> at, int agent, String where, String by, int count, int deadlineMillis, Expected expect)
+            implements Gather {
+        public Criteria criteria() {
+            return Criteria.parse(by.isEmpty() ? null : by);
+        }
+    }
 
     /** Counts the agents that hold the workload's first write. */
     record Count(List<Integer> at, int agent, int deadlineMillis, Expected expect) implements Gather {}

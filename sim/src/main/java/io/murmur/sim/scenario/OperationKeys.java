@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import io.murmur.hierarchical.aggregate.Definitions;
 import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.gather.query.Criteria;
 import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.hierarchical.summary.Shape;
 import io.murmur.protocol.choice.SelectionRequest;
@@ -85,6 +86,14 @@ final class OperationKeys {
                     KeyHelp.ofChoice("", "text", "conditions on tags, such as `tag0=7,tag1!=3`"),
                     OperationKeys::where)
             .omitting("");
+    private static final Key<String> BY = Key.of(
+                    "by",
+                    KeyHelp.ofChoice(
+                            "",
+                            "text",
+                            "readings with their weights and ranges, such as `reading0:2:0..1000,reading1:1000..0`"),
+                    OperationKeys::by)
+            .omitting("");
     private static final Key<String> SERVICE =
             Key.of("service", KeyHelp.ofChoice("service0", "a name", "the service's name"), OperationKeys::service);
 
@@ -120,6 +129,7 @@ final class OperationKeys {
                     AT,
                     AGENT,
                     WHERE,
+                    BY,
                     Key.integer("count", 1, 1, SelectionRequest.COUNT_MAX, "the number of agents"),
                     DEADLINE,
                     EXPECT),
@@ -257,6 +267,28 @@ final class OperationKeys {
                 String known = tags.isEmpty() ? "facts.tags is 0" : "they have " + String.join(", ", tags);
                 throw operation.place().expected("a tag that agents have, not " + condition.name() + ": " + known);
             }
+        }
+        return text;
+    }
+
+    private static String by(Section operation) {
+        String text = operation.text("by");
+        List<String> readings = IntStream.range(
+                        0, operation.parent().get(FACTS_KEY).readings())
+                .mapToObj(FactPlan::readingName)
+                .toList();
+        SelectionRequest request;
+        try {
+            request = Criteria.parse(text.isEmpty() ? null : text).request(1, false, "");
+        } catch (IllegalArgumentException malformed) {
+            throw operation.place().expected("by to be like reading0:2:0..1000: " + malformed.getMessage());
+        }
+        if (!request.weights().isEmpty()
+                || request.preferences().stream()
+                        .anyMatch(each -> each.relative() || !readings.contains(each.name()))) {
+            throw operation
+                    .place()
+                    .expected("by to have readings of facts.readings, each with a range, such as reading0:0..1000");
         }
         return text;
     }

@@ -5,6 +5,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,12 +31,31 @@ public final class AgentSelector {
      */
     public static List<RankedAgent> of(
             Collection<Member> members, LongFunction<@Nullable AgentCondition> conditions, SelectionRequest request) {
+        return of(members, conditions, _ -> Collections.emptyMap(), request);
+    }
+
+    /**
+     * Selects by reported numbers too.
+     *
+     * @param numbers looks up those of a member's numbers that the request's preferences name
+     */
+    public static List<RankedAgent> of(
+            Collection<Member> members,
+            LongFunction<@Nullable AgentCondition> conditions,
+            LongFunction<Map<String, Long>> numbers,
+            SelectionRequest request) {
         long seed = seed(request.context());
         Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
         weights.putAll(request.weights());
         Map<Zone, Bucket> buckets = new LinkedHashMap<>();
         for (Member member : members) {
-            RankedAgent agent = RankedAgent.of(member, conditions.apply(member.id()), weights, seed);
+            RankedAgent agent = RankedAgent.of(
+                    member,
+                    conditions.apply(member.id()),
+                    numbers.apply(member.id()),
+                    weights,
+                    request.preferences(),
+                    seed);
             buckets.computeIfAbsent(request.apart() ? member.zone() : Zone.NONE, zone -> new Bucket())
                     .remaining
                     .add(agent);

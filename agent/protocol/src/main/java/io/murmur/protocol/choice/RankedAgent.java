@@ -13,20 +13,29 @@ import org.jspecify.annotations.Nullable;
  * A candidate and its score.
  *
  * @param condition its published condition; null if it has none, which scores 0 on every criterion
+ * @param numbers those of its reported numbers that the request names, in millionths
  * @param score the weighted mean of the criterion scores
  * @param tieBreak the rendezvous hash that orders equal scores
  */
-public record RankedAgent(Member member, @Nullable AgentCondition condition, int score, long tieBreak) {
+public record RankedAgent(
+        Member member, @Nullable AgentCondition condition, Map<String, Long> numbers, double score, long tieBreak) {
     private static final List<Criterion> CRITERIA = List.of(Criterion.values());
 
     static final Comparator<RankedAgent> BEST_FIRST = (one, other) -> {
-        int byScore = Integer.compare(other.score, one.score);
-        int byTieBreak = byScore != 0 ? byScore : Long.compareUnsigned(other.tieBreak, one.tieBreak);
+        int byScore = Double.compare(other.score, one.score);
+        // the worst number scores 0 too, but is better than none
+        int byNumbers = byScore != 0 ? byScore : Integer.compare(other.numbers.size(), one.numbers.size());
+        int byTieBreak = byNumbers != 0 ? byNumbers : Long.compareUnsigned(other.tieBreak, one.tieBreak);
         return byTieBreak != 0 ? byTieBreak : Long.compareUnsigned(one.member.id(), other.member.id());
     };
 
     static RankedAgent of(
-            Member member, @Nullable AgentCondition condition, Map<Criterion, Integer> weights, long seed) {
+            Member member,
+            @Nullable AgentCondition condition,
+            Map<String, Long> numbers,
+            Map<Criterion, Integer> weights,
+            List<Preference> preferences,
+            long seed) {
         int sum = 0;
         int totalWeight = 0;
         for (Criterion criterion : CRITERIA) {
@@ -34,10 +43,18 @@ public record RankedAgent(Member member, @Nullable AgentCondition condition, int
             sum += weight == 0 ? 0 : weight * score(criterion, condition);
             totalWeight += weight;
         }
+        double exactSum = sum;
+        for (Preference preference : preferences) {
+            exactSum += preference.weight() * preference.score(numbers.get(preference.name()));
+            totalWeight += preference.weight();
+        }
+        // Load and latency alone are rounded down, so that all releases make the same choice.
+        int rounded = totalWeight == 0 ? 0 : sum / totalWeight;
         return new RankedAgent(
                 member,
                 condition,
-                totalWeight == 0 ? 0 : sum / totalWeight,
+                numbers,
+                preferences.isEmpty() ? rounded : exactSum / totalWeight,
                 SplitMix64.next(seed ^ SplitMix64.next(member.id())));
     }
 

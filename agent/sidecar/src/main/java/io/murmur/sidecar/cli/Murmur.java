@@ -9,6 +9,8 @@ import io.murmur.sidecar.cli.admin.KeysCommand;
 import io.murmur.sidecar.cli.admin.ReloadCommand;
 import io.murmur.sidecar.cli.admin.TokenCommand;
 import io.murmur.sidecar.cli.admin.VersionCommand;
+import io.murmur.sidecar.cli.aggregate.AggregateCommand;
+import io.murmur.sidecar.cli.aggregate.ReportCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Output;
 import io.murmur.sidecar.cli.base.OutputException;
@@ -112,6 +114,8 @@ public final class Murmur implements Runnable {
             EventCommand.class,
             QueryCommand.class,
             ChooseCommand.class,
+            ReportCommand.class,
+            AggregateCommand.class,
             ProofCommand.class,
             ConvergenceCommand.class,
             TreeCommand.class,

@@ -68,6 +68,8 @@ public enum ProblemKind {
             409,
             "The agent is an issuer",
             "Its revocation ends every passport that it issued or renewed, and needs `force`."),
+    AGGREGATE_KIND(
+            409, "Wrong kind of value", "The aggregate takes numbers and the request is about a text, or the reverse."),
     HELD(409, "The lock is held", "Other sessions held all its permits until `wait` elapsed."),
     IN_USE(409, "The ledger is in use", "A restore without `replace` requires a ledger without keys or sessions."),
     COMPACTED(
@@ -88,6 +90,7 @@ public enum ProblemKind {
     QUESTIONS(429, "Too many open questions", "This agent has reached its limit of open questions."),
     SERVICES(429, "Too many services", "The agent already has 64 services."),
     ELEMENTS(429, "Too many elements", "The set or map already has 100,000 elements. Remove some first."),
+    AGGREGATES(429, "Too many aggregates", "The swarm already has 8 aggregates, or the agent reports 16 values."),
     WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),
     CONTENDED(
             429,

@@ -118,7 +118,7 @@ public final class Entries {
         return bytes.toArray();
     }
 
-    Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
+    public Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
         get(key, scope);
         requireAdmitted(node);
         return awaitEntry(node.delete(key, scope, condition, creation));

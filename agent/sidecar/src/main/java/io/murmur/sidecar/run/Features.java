@@ -11,6 +11,8 @@ import io.murmur.sidecar.admission.Enforcement;
 import io.murmur.sidecar.admission.OwnCredentials;
 import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.admission.RevocationEntries;
+import io.murmur.sidecar.aggregate.AggregateRoutes;
+import io.murmur.sidecar.aggregate.ReportRoutes;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.enrol.Enrolment;
 import io.murmur.sidecar.enrol.IssuerDirectory;
@@ -148,6 +150,8 @@ final class Features {
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
+        add(new AggregateRoutes(node, entries, signals));
+        add(new ReportRoutes(node, entries, signals));
         add(new ChoiceRoutes(node, tags));
         add(new ServiceRoutes(node, services));
         add(new RegistrationRoutes(registrations, entries));

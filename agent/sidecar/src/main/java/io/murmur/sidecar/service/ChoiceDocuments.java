@@ -1,6 +1,7 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,10 @@ public final class ChoiceDocuments {
     /**
      * An agent's score for one criterion.
      *
-     * @param by {@code load} or {@code latency}
-     * @param score from 0 (worst) to 1 (best); 0 if the agent does not publish its load and latency
+     * @param by {@code load}, {@code latency}, or the name of a reported number
+     * @param score from 0 (worst) to 1 (best); 0 if the agent does not publish this criterion
+     * @param value the number that the agent reported; absent if it has none, and for load and latency
      */
-    public record ScoreDocument(String by, double score) {}
+    public record ScoreDocument(
+            String by, double score, @Nullable BigDecimal value) {}
 }

@@ -1,9 +1,12 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.hierarchical.gather.query.BestQuery;
+import io.murmur.hierarchical.gather.query.Criteria;
 import io.murmur.hierarchical.gather.query.MemberFilter;
+import io.murmur.hierarchical.summary.Reading;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
+import io.murmur.protocol.choice.Preference;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.merkle.Hasher;
@@ -30,14 +33,8 @@ import io.murmur.sidecar.service.ChoiceDocuments.ChosenDocument;
 import io.murmur.sidecar.service.ChoiceDocuments.ScoreDocument;
 import io.murmur.sidecar.transport.Addresses;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The route that chooses agents for a task. */
 public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
@@ -45,8 +42,9 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
             "count", false, "The number of agents to choose.", new Range(1, SelectionRequest.COUNT_MAX), "1");
     private static final Parameter BY = Parameter.query(
             "by",
-            "The ranking criteria: `load`, `latency` or both, comma-separated and optionally weighted, such as"
-                    + " `load:3,latency`. By default all agents rank equally.");
+            "Up to eight comma-separated criteria, such as `load:3,disk,queue:2:low`: `load`, `latency`, or the name of a"
+                    + " reported number. Each may have a weight. A reported number may end with `:high` (the default), `:low` or"
+                    + " `:WORST..BEST`. By default all agents rank equally.");
     private static final Parameter SPREAD = new Parameter(
             "spread",
             false,
@@ -55,8 +53,6 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
             "none");
     private static final Parameter TASK =
             Parameter.query("task", "The name of the task. It breaks ties between agents, differently for each task.");
-
-    private static final Pattern WEIGHTED = Pattern.compile("(load|latency)(?::(\\d{1,3}))?");
 
     @Override
     public List<Route> routes() {
@@ -77,22 +73,57 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
     }
 
     private ApiResponse choose(ApiRequest request) throws ApiException {
-        Map<Criterion, Integer> weights = weights(request.text(BY));
-        String task = request.text(TASK);
-        boolean spread = request.choice(SPREAD).equals("zone");
-        SelectionRequest wish = new SelectionRequest(request.number(COUNT), weights, spread, task == null ? "" : task);
-        BestQuery query =
-                new BestQuery(MemberFilter.live(TagRoutes.audience(request).zone(), TagRoutes.where(request)), wish);
+        BestQuery query = new BestQuery(
+                MemberFilter.live(TagRoutes.audience(request).zone(), TagRoutes.where(request)), selection(request));
         GatherRequest gather = GatherRequest.of(request);
         View view = node.view();
-        Covered<BestQuery.Best> best =
-                gather.group() || !node.config().hierarchical() ? ofRoster(view, query) : gather.run(node, query);
-        List<ChosenDocument> chosen = best.answer().agents().stream()
-                .map(agent -> document(agent, wish))
-                .toList();
+        BestQuery survey = query.survey();
+        if (survey == null) {
+            boolean local = query.request().preferences().isEmpty()
+                    && (gather.group() || !node.config().hierarchical());
+            return respond(query.request(), local ? ofRoster(view, query) : gather.run(node, query), view);
+        }
+        GatherRequest half = new GatherRequest(gather.group(), gather.within().dividedBy(2));
+        Covered<BestQuery.Best> ranges = half.run(node, survey);
+        BestQuery fitted = query.fittedTo(ranges.answer());
+        Covered<BestQuery.Best> best = half.run(node, fitted);
+        // Ranges from a part of the swarm may rank the whole differently.
+        CoverageDocument coverage =
+                best.coverage().partial() || !ranges.coverage().partial() ? best.coverage() : ranges.coverage();
+        return respond(fitted.request(), new Covered<>(best.answer(), coverage), view);
+    }
+
+    private static SelectionRequest selection(ApiRequest request) throws ApiException {
+        String task = request.text(TASK);
+        boolean spread = request.choice(SPREAD).equals("zone");
+        try {
+            return Criteria.parse(request.text(BY)).request(request.number(COUNT), spread, task == null ? "" : task);
+        } catch (IllegalArgumentException e) {
+            throw invalidCriteria(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ApiException invalidCriteria(String reason) {
+        return new ApiException(Problem.badRequest(
+                "by must be load, latency or both, or reported numbers, such as load:3,queue:low; " + reason));
+    }
+
+    private static ApiResponse respond(SelectionRequest wish, Covered<BestQuery.Best> best, View view)
+            throws ApiException {
+        BestQuery.Best answer = best.answer();
+        for (int i = 0; i < answer.tallies().size(); i++) {
+            // probably a misspelt name, which must not turn into a random choice
+            if (answer.tallies().get(i).count() == 0
+                    && answer.candidates() > 0
+                    && !best.coverage().partial()) {
+                throw invalidCriteria("no candidate reports a number named '"
+                        + wish.preferences().get(i).name() + "'");
+            }
+        }
+        List<ChosenDocument> chosen =
+                answer.agents().stream().map(agent -> document(agent, wish)).toList();
         String root = view.state().root(new Hasher()).hex();
-        return ApiResponse.json(
-                200, new ChosenAgentsDocument(chosen, best.answer().candidates(), root, best.coverage()));
+        return ApiResponse.json(200, new ChosenAgentsDocument(chosen, answer.candidates(), root, best.coverage()));
     }
 
     /** Chooses without the event loop, which a large flat swarm would hold up. */
@@ -110,7 +141,14 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         List<ScoreDocument> why = new ArrayList<>();
         agent.scores(wish)
                 .forEach((criterion, score) ->
-                        why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), fraction(score))));
+                        why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), fraction(score), null)));
+        for (Preference preference : wish.preferences()) {
+            Long number = agent.numbers().get(preference.name());
+            why.add(new ScoreDocument(
+                    preference.name(),
+                    fraction(preference.score(number)),
+                    number == null ? null : Reading.decimal(number)));
+        }
         return new ChosenDocument(
                 Encodings.hex(member.id()),
                 member.name(),
@@ -120,23 +158,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
                 why);
     }
 
-    private static double fraction(int score) {
-        return (double) score / Criterion.BEST;
-    }
-
-    private static Map<Criterion, Integer> weights(@Nullable String by) throws ApiException {
-        Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
-        for (String part : by == null ? List.<String>of() : Arrays.asList(by.split(",", -1))) {
-            Matcher weighted = WEIGHTED.matcher(part.strip());
-            int weight = !weighted.matches() ? 0 : weighted.group(2) == null ? 1 : Integer.parseInt(weighted.group(2));
-            if (weight < 1
-                    || weight > SelectionRequest.WEIGHT_MAX
-                    || weights.put(Criterion.valueOf(weighted.group(1).toUpperCase(Locale.ROOT)), weight) != null) {
-                throw new ApiException(
-                        Problem.badRequest("by must be load, latency or both, each once, with weights from 1 to "
-                                + SelectionRequest.WEIGHT_MAX + " such as load:3,latency"));
-            }
-        }
-        return weights;
+    private static double fraction(double score) {
+        return score / Criterion.BEST;
     }
 }

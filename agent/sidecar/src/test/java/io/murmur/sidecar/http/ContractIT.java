@@ -38,6 +38,7 @@ class ContractIT {
                     api.put("/v1/services/web", SERVICE);
                     api.put("/v1/sets/blocked/elements/a/b", "");
                     api.put("/v1/maps/owners/fields/a/b", "value");
+                    api.put("/v1/aggregates/disk?with=histogram", "");
                     call(api, request);
                 }
             }
@@ -49,6 +50,7 @@ class ContractIT {
             case "POST /v1/entries" -> "{\"changes\": [{\"key\": \"a/key\", \"value\": \"one\"}]}";
             case "PUT /v1/services/{service}" -> SERVICE;
             case "POST /v1/maxima/{maximum}", "POST /v1/minima/{minimum}" -> "{\"value\": 7}";
+            case "PUT /v1/aggregates/{aggregate}/value" -> "71.5";
             default -> request.startsWith("PUT") ? "value" : "";
         };
     }
@@ -64,6 +66,7 @@ class ContractIT {
                 .replace("{field}", "a/b")
                 .replace("{maximum}", "highest")
                 .replace("{minimum}", "lowest")
+                .replace("{aggregate}", "disk")
                 .replace("{tag}", "role")
                 .replace("{id}", "0")
                 .replace("{session}", "0")

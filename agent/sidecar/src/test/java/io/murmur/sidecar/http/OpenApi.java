@@ -178,6 +178,8 @@ final class OpenApi {
                     case "{set}", "{map}", "{maximum}", "{minimum}" ->
                         "The name of the " + name + ". Encode a `/` in it as `%2F`.";
                     case "{element}", "{field}" -> "The " + name + ". A `/` in it may be literal or encoded as `%2F`.";
+                    case "{aggregate}" ->
+                        "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`.";
                     case "{tag}" -> "The name of the tag.";
                     case "{voter}" -> "The name or id of the voter.";
                     default -> throw new AssertionError("describe the parameter of " + route.path() + " here");

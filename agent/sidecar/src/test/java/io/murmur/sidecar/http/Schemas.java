@@ -72,6 +72,7 @@ final class Schemas {
             case "boolean", "java.lang.Boolean" -> Map.of("type", "boolean");
             case "int", "java.lang.Integer" -> Ordered.map("type", "integer", "format", "int32");
             case "long", "java.lang.Long" -> Ordered.map("type", "integer", "format", "int64");
+            case "java.math.BigDecimal" -> Map.of("type", "number");
             case "double", "java.lang.Double" -> Ordered.map("type", "number", "format", "double");
             default -> throw new AssertionError("no document has fields of " + type);
         };

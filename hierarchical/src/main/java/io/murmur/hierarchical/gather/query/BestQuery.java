@@ -1,34 +1,69 @@
 package io.murmur.hierarchical.gather.query;
 
+import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.summary.Tally;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
+import io.murmur.protocol.choice.Preference;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses agents for a task. An agent that {@link AgentSelector} passes over in a part of the swarm is passed over in
  * the whole too, also with zone spreading, so each part needs to send only its own choice.
+ *
+ * <p>Relative preferences take two gathers: {@link #survey} finds the extremes, and {@link #fittedTo} chooses.
  */
 public record BestQuery(MemberFilter filter, SelectionRequest request) implements GatherQuery<BestQuery.Best> {
     /**
      * The choice among some candidates.
      *
      * @param agents best first
+     * @param tallies the numbers of all candidates, for each preference of the request
      */
-    public record Best(List<RankedAgent> agents, int candidates) {}
+    public record Best(List<RankedAgent> agents, int candidates, List<Tally> tallies) {
+        /** Creates the answer to a request without preferences. */
+        public Best(List<RankedAgent> agents, int candidates) {
+            this(agents, candidates, List.of());
+        }
+    }
 
-    private record Candidate(Member member, @Nullable AgentCondition condition) {}
+    private record Candidate(Member member, @Nullable AgentCondition condition, Map<String, Long> numbers) {}
+
+    /** Returns the query that finds the ranges of relative preferences, or null if there are none. */
+    public @Nullable BestQuery survey() {
+        return request.preferences().stream().anyMatch(Preference::relative)
+                ? new BestQuery(filter, new SelectionRequest(1, new TreeMap<>(), false, "", request.preferences()))
+                : null;
+    }
+
+    /** Returns this query with the ranges that its {@link #survey} found. */
+    public BestQuery fittedTo(Best surveyed) {
+        List<Preference> fitted = new ArrayList<>();
+        for (Preference preference : request.preferences()) {
+            Tally tally = surveyed.tallies.get(fitted.size());
+            fitted.add(preference.fittedTo(tally.min(), tally.max()));
+        }
+        return new BestQuery(filter, request.with(fitted));
+    }
 
     @Override
     public String kind() {
@@ -37,21 +72,58 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
 
     @Override
     public Best empty() {
-        return new Best(List.of(), 0);
+        return new Best(
+                List.of(),
+                0,
+                request.preferences().stream().map(_ -> Tally.NONE).toList());
     }
 
     @Override
     public Best answer(GroupState group) {
         List<Member> members = filter.select(group);
-        return new Best(AgentSelector.of(members, id -> group.facts().get(id).condition(), request), members.size());
+        LongFunction<Map<String, Long>> numbers = id -> numbers(name -> number(group, id, name));
+        List<Tally> tallies = request.preferences().stream()
+                .map(preference -> members.stream()
+                        .map(member -> number(group, member.id(), preference.name()))
+                        .filter(Objects::nonNull)
+                        .map(Tally::of)
+                        .reduce(Tally.NONE, Tally::plus))
+                .toList();
+        return new Best(
+                AgentSelector.of(members, id -> group.facts().get(id).condition(), numbers, request),
+                members.size(),
+                tallies);
+    }
+
+    private static @Nullable Long number(GroupState group, long id, String name) {
+        Reading reading = group.facts().get(id).readings().get(name);
+        return reading == null || reading.text() ? null : reading.value();
+    }
+
+    /** Looks up the number for each preference, in their order. */
+    private Map<String, Long> numbers(Function<String, @Nullable Long> lookUp) {
+        if (request.preferences().isEmpty()) {
+            return Collections.emptyMap();
+        }
+        SortedMap<String, Long> numbers = new TreeMap<>();
+        for (Preference preference : request.preferences()) {
+            Long number = lookUp.apply(preference.name());
+            if (number != null) {
+                numbers.put(preference.name(), number);
+            }
+        }
+        return Collections.unmodifiableSortedMap(numbers);
     }
 
     @Override
     public Best merge(Best one, Best other) {
         List<Candidate> both = Stream.concat(one.agents.stream(), other.agents.stream())
-                .map(agent -> new Candidate(agent.member(), agent.condition()))
+                .map(agent -> new Candidate(agent.member(), agent.condition(), agent.numbers()))
                 .toList();
-        return new Best(select(both), Fields.sum(one.candidates, other.candidates));
+        List<Tally> tallies = IntStream.range(0, one.tallies.size())
+                .mapToObj(i -> one.tallies.get(i).plus(other.tallies.get(i)))
+                .toList();
+        return new Best(select(both), Fields.sum(one.candidates, other.candidates), tallies);
     }
 
     private List<RankedAgent> select(List<Candidate> candidates) {
@@ -60,6 +132,7 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
         return AgentSelector.of(
                 byId.values().stream().map(Candidate::member).toList(),
                 id -> Objects.requireNonNull(byId.get(id)).condition,
+                id -> Objects.requireNonNull(byId.get(id)).numbers,
                 request);
     }
 
@@ -70,8 +143,12 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
                 to,
                 request.weights().entrySet(),
                 (out, weight) -> Fields.constant(out, weight.getKey()).u8(weight.getValue()));
-        Fields.flag(to.u8(request.count()), request.apart());
-        to.text(request.context());
+        to.u8(request.count())
+                .u8(request.preferences().size() << 1 | (request.apart() ? 1 : 0))
+                .text(request.context());
+        for (Preference each : request.preferences()) {
+            Fields.flag(to.text(each.name()).u8(each.weight()).u64(each.worst()).u64(each.best()), each.relative());
+        }
     }
 
     static BestQuery readQuery(RecordReader from) {
@@ -79,21 +156,36 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
         Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
         Fields.list(from, in -> Map.entry(Fields.constant(in, Criterion.values()), in.u8()))
                 .forEach(weight -> weights.put(weight.getKey(), weight.getValue()));
-        return new BestQuery(filter, new SelectionRequest(from.u8(), weights, Fields.flag(from), Fields.text(from)));
+        int count = from.u8();
+        int options = from.u8();
+        SelectionRequest request = new SelectionRequest(count, weights, (options & 1) == 1, Fields.text(from));
+        return new BestQuery(
+                filter,
+                request.with(from.list(
+                        options >> 1,
+                        in -> new Preference(Fields.text(in), in.u8(), in.u64(), in.u64(), Fields.flag(in)))));
     }
 
     @Override
     public void write(RecordWriter to, Best best) {
-        Fields.list(to, best.agents, BestQuery::writeCandidate);
+        Fields.list(to, best.agents, this::writeCandidate);
         to.u32(best.candidates);
+        best.tallies.forEach(tally -> tally.write(to));
     }
 
-    private static void writeCandidate(RecordWriter to, RankedAgent agent) {
+    private void writeCandidate(RecordWriter to, RankedAgent agent) {
         AgentCondition condition = agent.condition();
         Fields.member(to, agent.member());
         Fields.flag(to, condition != null);
         if (condition != null) {
             to.u8(condition.load()).u8(condition.latency());
+        }
+        for (Preference preference : request.preferences()) {
+            Long number = agent.numbers().get(preference.name());
+            Fields.flag(to, number != null);
+            if (number != null) {
+                to.u64(number);
+            }
         }
     }
 
@@ -101,7 +193,13 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
     public Best read(RecordReader from) {
         List<Candidate> candidates = Fields.list(
                 from,
-                in -> new Candidate(Fields.member(in), Fields.flag(in) ? new AgentCondition(in.u8(), in.u8()) : null));
-        return new Best(select(candidates), Fields.count(from));
+                in -> new Candidate(
+                        Fields.member(in),
+                        Fields.flag(in) ? new AgentCondition(in.u8(), in.u8()) : null,
+                        numbers(_ -> Fields.flag(in) ? in.u64() : null)));
+        return new Best(
+                select(candidates),
+                Fields.count(from),
+                from.list(request.preferences().size(), Tally::read));
     }
 }

@@ -7,7 +7,9 @@ import io.murmur.hierarchical.facts.EntryFields;
 import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.facts.MemberFacts;
+import io.murmur.hierarchical.facts.Readings;
 import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.summary.Reading;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.SelectionRequest;
@@ -30,6 +32,7 @@ import io.murmur.protocol.wire.RecordWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -77,6 +80,11 @@ class MergeProperties {
             Map<String, String> tags = Map.of("role", random.nextInt(4) == 0 ? "db" : "worker");
             entries.add(fact(
                     id, FactNames.TAGS, new EntryFields(Map.of(), tags).encode().toArray()));
+            Readings readings = Readings.NONE.with("queue", Reading.ofMillionths(random.nextInt(9) - 4));
+            readings = random.nextInt(4) == 0
+                    ? readings
+                    : readings.with("disk", new Reading(random.nextLong(), random.nextInt(9) == 0));
+            entries.add(fact(id, FactNames.READINGS, readings.encode().toArray()));
             entries.add(fact(id, FactNames.CONDITION, new AgentCondition(random.nextInt(5), 0).encode()));
             entries.add(fact(
                     id,
@@ -100,6 +108,19 @@ class MergeProperties {
         Population all = population(seed);
         BestQuery query = new BestQuery(WORKERS, new SelectionRequest(count, Map.of(Criterion.LOAD, 1), apart, "task"));
         assertEquals(query.answer(all.group(all.members)), all.gather(query, all.members, 2));
+    }
+
+    @Property(seed = "1")
+    void choosesTheSameByReportedNumbers(
+            @ForAll long seed, @ForAll @IntRange(min = 1, max = 12) int count, @ForAll boolean apart) {
+        Population all = population(seed);
+        GroupState flat = all.group(all.members);
+        BestQuery query = new BestQuery(
+                WORKERS, Criteria.parse("load,disk:3:low,queue:2:-1e-6..3e-6").request(count, apart, "task"));
+        BestQuery survey = Objects.requireNonNull(query.survey());
+        assertEquals(
+                query.fittedTo(survey.answer(flat)).answer(flat),
+                all.gather(query.fittedTo(all.gather(survey, all.members, 2)), all.members, 2));
     }
 
     @Property

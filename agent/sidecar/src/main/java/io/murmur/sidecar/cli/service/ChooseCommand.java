@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  murmur choose 5 --by load,latency --spread zone --where role=worker",
+            "  murmur choose 3 --by disk:2,queue:low",
             "  murmur choose --task nightly-report"
         })
 public final class ChooseCommand extends ApiCommand {
@@ -39,7 +40,8 @@ public final class ChooseCommand extends ApiCommand {
     @Option(
             names = "--by",
             paramLabel = "WHAT",
-            description = "Rank agents by load, latency or both, with optional weights, such as load:3,latency.")
+            description =
+                    "Rank agents by up to eight criteria: load, latency or reported numbers. Each is NAME[:WEIGHT], and a reported number may end with :high (the default), :low or :WORST..BEST.")
     private @Nullable String by;
 
     @Option(
@@ -78,7 +80,8 @@ public final class ChooseCommand extends ApiCommand {
         Table table = new Table("NAME", "ZONE", "ID", "ADDRESS", "SCORE", "WHY");
         for (ChosenDocument agent : choice.agents()) {
             String why = agent.why().stream()
-                    .map(score -> score.by() + " " + number(score.score()))
+                    .map(score -> score.by() + " " + number(score.score())
+                            + (score.value() == null ? "" : " (" + score.value() + ")"))
                     .collect(Collectors.joining(", "));
             table.row(
                     agent.name(),

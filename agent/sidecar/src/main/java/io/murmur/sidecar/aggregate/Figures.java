@@ -1,0 +1,52 @@
+package io.murmur.sidecar.aggregate;
+
+import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.summary.Summary;
+import io.murmur.hierarchical.summary.Tally;
+import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateFiguresDocument;
+import io.murmur.sidecar.aggregate.AggregateDocuments.QuantileDocument;
+import io.murmur.sidecar.aggregate.AggregateDocuments.TopValueDocument;
+import io.murmur.sidecar.http.Encodings;
+import java.util.List;
+import java.util.Map;
+
+/** Derives the figures of a response from a summary. The agent and the offline check share it, so that they agree. */
+final class Figures {
+    private static final double ERROR_STEPS = 10_000;
+
+    private Figures() {}
+
+    /** @param names agents' names by their ids in hexadecimal */
+    static AggregateFiguresDocument of(Summary summary, List<Double> quantiles, Map<String, String> names) {
+        Shape.Kind kind = summary.shape().kind();
+        Tally tally = summary.tally();
+        boolean numbers = kind != Shape.Kind.TEXT && tally.count() > 0;
+        return new AggregateFiguresDocument(
+                tally.count(),
+                kind == Shape.Kind.TEXT ? null : Reading.decimal(tally.sum()),
+                numbers ? Reading.decimal(tally.mean()) : null,
+                numbers ? Reading.decimal(tally.min()) : null,
+                numbers ? Reading.decimal(tally.max()) : null,
+                kind == Shape.Kind.HISTOGRAM ? quantiles(summary, numbers ? quantiles : List.of()) : null,
+                kind == Shape.Kind.TOP ? top(summary, names) : null,
+                kind == Shape.Kind.DISTINCT || kind == Shape.Kind.TEXT ? summary.distinct() : null,
+                Math.ceil(summary.error() * ERROR_STEPS) / ERROR_STEPS);
+    }
+
+    private static List<QuantileDocument> quantiles(Summary summary, List<Double> quantiles) {
+        return quantiles.stream()
+                .map(q -> new QuantileDocument(q, Reading.decimal(summary.quantile(q))))
+                .toList();
+    }
+
+    private static List<TopValueDocument> top(Summary summary, Map<String, String> names) {
+        return summary.top().stream()
+                .map(sample -> {
+                    String id = Encodings.hex(sample.agent());
+                    return new TopValueDocument(
+                            id, names.get(id), Reading.decimal(sample.reading().value()));
+                })
+                .toList();
+    }
+}

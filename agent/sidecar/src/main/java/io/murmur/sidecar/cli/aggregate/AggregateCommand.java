@@ -1,0 +1,199 @@
+package io.murmur.sidecar.cli.aggregate;
+
+import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDefinitionDocument;
+import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDocument;
+import io.murmur.sidecar.aggregate.AggregateDocuments.AggregatesDocument;
+import io.murmur.sidecar.aggregate.AggregateProofCheck;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.EventStream;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.GatherOptions;
+import io.murmur.sidecar.cli.base.Table;
+import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists the swarm's aggregates. Its subcommands define, read and verify them. */
+@Command(
+        name = "aggregate",
+        description = {
+            "Compute figures of all agents from the values that they report.",
+            "Without a command, lists the aggregates."
+        },
+        subcommands = {
+            AggregateCommand.Define.class,
+            AggregateCommand.Delete.class,
+            AggregateCommand.ListAll.class,
+            AggregateCommand.Get.class,
+            AggregateCommand.Watch.class,
+            VerifyAggregate.class
+        })
+public final class AggregateCommand extends ApiCommand {
+    private static final String NAME = "The name under which agents report.";
+    private static final String QUANTILES = "The quantiles of a histogram, as fractions (default: 0.5,0.9,0.95,0.99).";
+
+    @Override
+    public Integer call() {
+        return list(this);
+    }
+
+    private static int list(ApiCommand command) {
+        command.show(command.client().get("/v1/aggregates"), AggregatesDocument.class, (all, out) -> {
+            Table table = new Table("NAME", "WITH", "PUBLISH");
+            all.aggregates().forEach(each -> table.row(each.name(), each.shape(), each.publish() ? "yes" : "no"));
+            table.print(out);
+        });
+        return 0;
+    }
+
+    static String path(String name) {
+        return "/v1/aggregates/" + Client.escaped(name);
+    }
+
+    private static String parameter(String name, @Nullable String value) {
+        return value == null ? "" : "&" + name + "=" + Client.escaped(value);
+    }
+
+    @Command(
+            name = "define",
+            description = {
+                "Define an aggregate, or change its definition.",
+                "Every aggregate of numbers has count, sum, mean, minimum and maximum."
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  murmur aggregate define disk --with histogram --publish",
+                "  murmur aggregate define queue --with top:5"
+            })
+    static final class Define extends ApiCommand {
+        @Parameters(paramLabel = "NAME", description = NAME)
+        private String name = "";
+
+        @Option(
+                names = "--with",
+                paramLabel = "WHAT",
+                description = "Also compute top:K, histogram or distinct. With text, count the distinct texts instead.")
+        private @Nullable String with;
+
+        @Option(
+                names = "--publish",
+                description = "In a tree, keep the figures in an entry, so that reading them costs no gather.")
+        private boolean publish;
+
+        @Override
+        public Integer call() {
+            show(
+                    client().put(path(name) + "?publish=" + publish + parameter("with", with), new byte[0], Map.of()),
+                    AggregateDefinitionDocument.class,
+                    (defined, out) -> out.println("defined " + defined.name()));
+            return 0;
+        }
+    }
+
+    @Command(name = "delete", description = "Delete the definition of an aggregate. Agents keep their values.")
+    static final class Delete extends ApiCommand {
+        @Parameters(paramLabel = "NAME", description = NAME)
+        private String name = "";
+
+        @Override
+        public Integer call() {
+            show(
+                    client().delete(path(name), Map.of()),
+                    AggregateDefinitionDocument.class,
+                    (deleted, out) -> out.println("deleted " + deleted.name()));
+            return 0;
+        }
+    }
+
+    @Command(name = "list", description = "List the definitions of the aggregates.")
+    static final class ListAll extends ApiCommand {
+        @Override
+        public Integer call() {
+            return list(this);
+        }
+    }
+
+    @Command(
+            name = "get",
+            description = "Show the figures of an aggregate over all live agents.",
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  murmur aggregate get disk --quantiles 0.5,0.999",
+                "  murmur aggregate get disk --proof --json > disk.json"
+            })
+    static final class Get extends ApiCommand {
+        @Parameters(paramLabel = "NAME", description = NAME)
+        private String name = "";
+
+        @Option(names = "--quantiles", paramLabel = "LIST", description = QUANTILES)
+        private @Nullable String quantiles;
+
+        @Option(names = "--fresh", description = "Gather the figures even if they are published.")
+        private boolean fresh;
+
+        @Option(
+                names = "--proof",
+                description =
+                        "Get and verify a proof that this agent's value is part of the figures. Exits with 1 if it is invalid.")
+        private boolean proof;
+
+        @Option(
+                names = "--agent",
+                paramLabel = "AGENT",
+                description = "Prove the value of the agent with this name or id instead. Implies --proof.")
+        private @Nullable String agent;
+
+        @Mixin
+        private GatherOptions gather = new GatherOptions();
+
+        @Override
+        public Integer call() {
+            String path = path(name) + "?fresh=" + fresh + "&proof=" + proof + parameter("agent", agent)
+                    + parameter("quantiles", quantiles);
+            AggregateDocument aggregate =
+                    show(gather.get(client(), path), AggregateDocument.class, AggregateText::print);
+            warnIfPartial(aggregate.coverage());
+            if (proof || agent != null) {
+                AggregateProofCheck.Finding finding = AggregateProofCheck.check(aggregate);
+                if (!finding.verified()) {
+                    throw new Failure(Failure.NEGATIVE, "NOT PROVED: " + finding.reason());
+                }
+                if (!json()) {
+                    AggregateText.print(finding, out());
+                }
+            }
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "watch",
+            description = "Print the figures of an aggregate, and again after each change, until interrupted.")
+    static final class Watch extends ApiCommand {
+        @Parameters(paramLabel = "NAME", description = NAME)
+        private String name = "";
+
+        @Option(names = "--quantiles", paramLabel = "LIST", description = QUANTILES)
+        private @Nullable String quantiles;
+
+        @Option(names = "--count", paramLabel = "N", description = "Exit after N lines.")
+        private long count = Long.MAX_VALUE;
+
+        @Override
+        public Integer call() throws IOException {
+            String path =
+                    path(name) + "/watch" + parameter("quantiles", quantiles).replace('&', '?');
+            EventStream.follow(client().stream(path, ""), count, (_, data) -> {
+                warnIfPartial(show(data, AggregateDocument.class, AggregateText::printLine)
+                        .coverage());
+                return true;
+            });
+            return 0;
+        }
+    }
+}

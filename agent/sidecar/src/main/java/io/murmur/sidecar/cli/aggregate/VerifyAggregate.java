@@ -1,0 +1,61 @@
+package io.murmur.sidecar.cli.aggregate;
+
+import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDocument;
+import io.murmur.sidecar.aggregate.AggregateProofCheck;
+import io.murmur.sidecar.aggregate.AggregateProofCheck.Finding;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.http.Json;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "verify",
+        description = {
+            "Verify the output of `murmur aggregate get --proof --json`, without an agent.",
+            "Success means that the listed agents signed these figures, and counted the proven value in them. Exits with 1 otherwise."
+        })
+final class VerifyAggregate implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "FILE", description = "The figures with their proof, or - for standard input.")
+    private String file = "";
+
+    @Option(
+            names = "--signer",
+            paramLabel = "ID",
+            description = "Require that the agent with this id signed the figures. Without it, any key is accepted.")
+    private @Nullable String signer;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        AggregateDocument aggregate = InputFile.parse(file, new InputFile(file).text(), AggregateDocument.class);
+        Finding finding = AggregateProofCheck.check(aggregate);
+        if (finding.verified()
+                && signer != null
+                && !finding.steps().getLast().signer().equalsIgnoreCase(signer)) {
+            finding = Finding.rejected(
+                    "the figures were signed by " + finding.steps().getLast().signer());
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            out.println(Json.text(finding));
+        } else if (finding.verified()) {
+            AggregateText.print(aggregate, out);
+            AggregateText.print(finding, out);
+        } else {
+            out.println("NOT PROVED: " + finding.reason());
+        }
+        return finding.verified() ? 0 : Failure.NEGATIVE;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.aggregate;
+
+import org.jspecify.annotations.NullMarked;
