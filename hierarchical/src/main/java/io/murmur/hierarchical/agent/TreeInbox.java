@@ -45,6 +45,9 @@ record TreeInbox(
             reply.flush(); // checking the order may send requests
             message = order.signed(TreeCodec.signatureBefore(body, datagram));
         }
+        if (message instanceof TreeMessage.Referral) {
+            reply.flush(); // following the referral sends a request
+        }
         if (message == null) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {

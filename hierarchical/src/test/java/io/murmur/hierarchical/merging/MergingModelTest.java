@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.merging;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.hierarchical.merging.part.Part;
@@ -44,7 +45,7 @@ class MergingModelTest {
     @EnumSource(names = {"FLAT", "TREE"})
     void withAThousandSeeds(MixedSwarm.Kind kind) {
         for (int seed = 0; seed < 1_000; seed++) {
-            new Trial(kind, seed).run();
+            assertDoesNotThrow(new Trial(kind, seed)::run, "seed " + seed);
         }
     }
 
