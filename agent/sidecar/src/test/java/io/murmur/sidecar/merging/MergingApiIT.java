@@ -5,16 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.merging.MergingValues;
+import io.murmur.hierarchical.merging.Siblings;
 import io.murmur.hierarchical.merging.ValueChange;
 import io.murmur.hierarchical.merging.ValueWriter;
 import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.merging.MergingDocuments.MapDocument;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -158,6 +162,15 @@ class MergingApiIT {
                 api.put("/v1/maps/m/fields/g" + i, "");
                 assertTrue(watch.next().data().contains("\"field\":\"g" + i + "\""));
             }
+            Part superseded = Siblings.of(agent.node().view().parts(), ValueKind.MAP, "m", "f")
+                    .superseded()
+                    .getFirst();
+            agent.node()
+                    .delete(superseded.entry().keyBytes(), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                    .get();
+            api.put("/v1/maps/m/fields/last", "");
+            assertTrue(watch.next().data().contains("\"field\":\"last\""));
+
             api.delete("/v1/maps/m/fields/f");
             api.delete("/v1/maps/m/fields/g0");
             assertEquals("{\"change\":\"remove\",\"field\":\"f\"}", watch.next().data());
