@@ -33,6 +33,10 @@
       <artifactId>murmur-config</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-bls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -56,6 +56,10 @@ final class AgentFactory {
         this.empty = State.empty(plan.settings().limits());
     }
 
+    ValueInterner interner() {
+        return interner;
+    }
+
     /** Gives each shard the toolkit and signer that its agents share. */
     void equip(Shard[] shards) {
         SharedEntries.GlobalCache entries = new SharedEntries.GlobalCache();

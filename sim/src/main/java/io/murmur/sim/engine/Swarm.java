@@ -4,6 +4,7 @@ import static io.murmur.protocol.random.SplitMix64.mix;
 
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -325,6 +326,11 @@ public final class Swarm implements AutoCloseable {
 
     public Plan plan() {
         return plan;
+    }
+
+    /** Returns the interner that all agents share. */
+    public ValueInterner interner() {
+        return factory.interner();
     }
 
     public Population population() {

@@ -24,6 +24,8 @@ public enum Behaviour {
     REPLAYING,
     /** Forges entries; also impersonates, usurps, invents and replays. */
     FORGING,
+    /** Hides and, in a census, withholds, forges or relays ballots and sums. */
+    RIGGING,
     /** Everything but {@link #TAMPERING} and {@link #SILENT}, which the others exceed. */
     ALL;
 
@@ -37,6 +39,7 @@ public enum Behaviour {
                         || other == USURPING
                         || other == INVENTING
                         || other == REPLAYING;
+            case RIGGING -> other == this || other == HIDING;
             default -> other == this;
         };
     }

@@ -24,6 +24,7 @@ final class Liar implements Interceptor {
     /** The state when the lies began. Its root does not reveal later updates to the peers that lack them. */
     private final State frozen;
 
+    private final CensusLies census = new CensusLies();
     private @Nullable Request request;
     private List<Message.Extension> overheard = List.of();
 
@@ -56,6 +57,9 @@ final class Liar implements Interceptor {
                     Impersonations.respond(port, from, datagram, port.agent().id(), List.of(confirmation));
                 }
             }
+            if (message instanceof Message.Extension(Bytes body) && rigs(body)) {
+                CensusLies.onReceive(port, datagram, body);
+            }
             if (message instanceof Message.Ping ping) {
                 pings = true;
                 if (ping.target() != port.agent().id()) {
@@ -64,6 +68,10 @@ final class Liar implements Interceptor {
             }
         }
         request = new Request(from, port.nowNanos(), datagram.root(), pings);
+    }
+
+    private boolean rigs(Bytes body) {
+        return body.first() == Family.CENSUS && behaviour.includes(Behaviour.RIGGING);
     }
 
     private void overhear(Message message) {
@@ -88,6 +96,9 @@ final class Liar implements Interceptor {
             overhear(message);
             Message kept = colludes ? FalseWatermark.alter(message) : withhold(message);
             kept = kept instanceof Message.Ack ack && denies(cause) ? new Message.Nack(ack.sequence()) : kept;
+            kept = message instanceof Message.Extension(Bytes body) && rigs(body)
+                    ? CensusLies.alter(datagram.sender(), body)
+                    : kept;
             changed |= !message.equals(kept);
             if (kept != null) {
                 altered.write(kept);
@@ -98,6 +109,11 @@ final class Liar implements Interceptor {
         }
         if (altered.filled()) {
             port.send(to, altered);
+        }
+        for (Message message : datagram.messages()) {
+            if (message instanceof Message.Extension(Bytes body) && rigs(body)) {
+                census.onSend(port, datagram, body);
+            }
         }
     }
 
@@ -162,6 +178,7 @@ final class Liar implements Interceptor {
                     case Family.SPREAD ->
                         hides && !(SpreadCodec.read(body) instanceof SpreadMessage.Carry) ? message : null;
                     case Family.GATHER, Family.INDEX, Family.VALUES -> hides ? message : null;
+                    case Family.CENSUS -> null;
                     default -> message;
                 };
             default -> message;

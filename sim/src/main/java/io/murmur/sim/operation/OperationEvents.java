@@ -1,5 +1,6 @@
 package io.murmur.sim.operation;
 
+import io.murmur.hierarchical.census.CensusEvent;
 import io.murmur.hierarchical.gather.GatherEvent;
 import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.protocol.host.Event;
@@ -24,6 +25,8 @@ public final class OperationEvents implements EventSink.Factory {
         public void observe(int agent, long nowNanos, Event event) {
             if (event instanceof GatherEvent.Completed<?>
                     || event instanceof IndexEvent
+                    || event instanceof CensusEvent.Asked
+                    || event instanceof CensusEvent.Closed
                     || (event instanceof Event.MemberChanged changed
                             && (changed.member().status() == Status.DEAD || changed.before() == Status.DEAD))) {
                 seen.add(new Seen(agent, nowNanos, event));

@@ -2,6 +2,7 @@ package io.murmur.sim.operation;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.census.CensusEvent;
 import io.murmur.hierarchical.gather.GatherEvent;
 import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.protocol.host.Event;
@@ -21,6 +22,7 @@ import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ public final class Operations {
     private final FactPublisher facts;
     private final Gathers gathers;
     private final Publications publications;
+    private final CensusDriver censuses;
     private final Lookups lookups;
     private final OperationChecks checks;
     private final int groupMax;
@@ -62,6 +65,7 @@ public final class Operations {
         GatherJudge judge = new GatherJudge(swarm, truth, facts);
         gathers = new Gathers(swarm, judge);
         publications = new Publications(swarm, truth, judge);
+        censuses = new CensusDriver(scenario, swarm);
         checks = new OperationChecks(swarm);
         lookups = new Lookups(swarm, truth, new LookupJudge(swarm, truth, facts), checks, runs);
         counted = swarm.counters();
@@ -97,8 +101,9 @@ public final class Operations {
                 }
             }
         }
+        boolean counting = censuses.vote();
         boolean defined = publications.define();
-        return facts.flush() || defined;
+        return facts.flush() || defined || counting;
     }
 
     private void start(Operation operation, long randomBits, @Nullable Entry firstWrite) {
@@ -115,6 +120,8 @@ public final class Operations {
                 some(report.share(), randomBits).forEach(index -> facts.values().report(index, randomBits));
             case Operation.Keys keys ->
                 some(keys.share(), randomBits).forEach(index -> facts.publishKeys(index, keys.holds()));
+            case Operation.Census census ->
+                runs.add(censuses.start(census, startAt(census.agent(), randomBits, swarm::honest), randomBits));
             case Operation.Lookup lookup -> lookups.start(lookup, startAt(lookup.agent(), randomBits));
             case Operation.Register register ->
                 register(register, startAt(register.agent(), randomBits).agent());
@@ -134,12 +141,16 @@ public final class Operations {
 
     /** Returns a start at the given agent, or at the first live one from a random index. It is -1 if none can act. */
     private Run.Start startAt(int given, long randomBits) {
+        return startAt(given, randomBits, _ -> true);
+    }
+
+    private Run.Start startAt(int given, long randomBits, IntPredicate eligible) {
         int from = (int) (SplitMix64.unit(randomBits) * truth.capacity());
         IntStream candidates = given == Operation.RANDOM
                 ? IntStream.range(from, from + truth.capacity()).map(index -> index % truth.capacity())
                 : IntStream.of(given);
         int agent = candidates
-                .filter(index -> truth.isLive(index) && !swarm.paused(index))
+                .filter(index -> truth.isLive(index) && !swarm.paused(index) && eligible.test(index))
                 .findFirst()
                 .orElse(-1);
         return new Run.Start(agent, swarm.rounds(), swarm.nowNanos());
@@ -160,6 +171,8 @@ public final class Operations {
                 gathers.complete(each.agent(), completed);
             } else if (each.event() instanceof IndexEvent event) {
                 lookups.onEvent(each.agent(), each.nanos(), event);
+            } else if (each.event() instanceof CensusEvent event) {
+                censuses.onEvent(each.agent(), each.nanos(), event);
             }
         }
         lookups.check();

@@ -99,6 +99,18 @@ public sealed interface Operation {
     /** Adds an instance of a service. It completes when every watch of that service lists it. */
     record Register(List<Integer> at, int agent, String service, Expected expect) implements Operation {}
 
+    /**
+     * Asks all initial agents a question, for which they make the same choice. Its time counts from the last ballot.
+     *
+     * @param silent the fraction of the roll that does not vote, rounded up
+     * @param spreadMillis the time over which the agents vote, from the start
+     * @param openMillis the time until the question's deadline
+     * @param bls whether ballots have real signatures
+     */
+    record Census(
+            List<Integer> at, int agent, double silent, int spreadMillis, int openMillis, boolean bls, Expected expect)
+            implements Operation {}
+
     /** Measures the agents' entries, heap and traffic over some rounds. */
     record Measure(List<Integer> at, int rounds) implements Operation {}
 }

@@ -211,6 +211,23 @@ final class OperationKeys {
                     SERVICE,
                     EXPECT),
             kind(
+                    "census",
+                    Operation.Census.class,
+                    "asks all initial agents, as `murmur propose --census`; its time counts from the last ballot",
+                    "at: 5, silent: 0.1",
+                    AT,
+                    AGENT,
+                    Key.share("silent", "the fraction of the roll that does not vote, rounded up"),
+                    Key.integer("spreadMillis", 0, "the time over which the agents vote, in ms"),
+                    Key.integer(
+                            "openMillis",
+                            600_000,
+                            1,
+                            Integer.MAX_VALUE,
+                            "the time until the question's deadline, in ms"),
+                    Key.flag("bls", false, "whether ballots have real signatures, which cost about 1 ms each"),
+                    EXPECT),
+            kind(
                     "measure",
                     Operation.Measure.class,
                     "measures the entries, heap and traffic of the median agent and of the heaviest leader",

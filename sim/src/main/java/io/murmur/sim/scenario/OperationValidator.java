@@ -70,6 +70,14 @@ final class OperationValidator {
                 checkReading(name, 0);
                 require(report.share() > 0, name + "changes no agent's readings: give it a share");
             }
+            case Operation.Census census -> {
+                checkExpected(name, census.expect(), false);
+                require(
+                        scenario.operations().stream()
+                                .noneMatch(other ->
+                                        other instanceof Operation.Census rival && rival.bls() != census.bls()),
+                        name + "differs from another census in bls, but they share one roll");
+            }
             case Operation.Measure _ -> {}
         }
     }

@@ -1,0 +1,104 @@
+package io.murmur.sim.census;
+
+import io.murmur.hierarchical.census.CensusHost;
+import io.murmur.hierarchical.census.proof.AggregateScheme;
+import io.murmur.hierarchical.census.proof.Place;
+import io.murmur.hierarchical.census.proof.Roll;
+import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.voting.chain.DecisionStore;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.VoteSigner;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One agent's keys and disk. Both outlast its restarts. */
+final class SimulatedHost implements CensusHost, DecisionStore {
+    private final SimulatedRoll roll;
+    private final int index;
+    private final long id;
+    private final ValueInterner interner;
+    private final Map<String, Bytes> disk = new TreeMap<>();
+
+    private record ReceiptSigner(SimulatedRoll roll, Bytes publicKey) implements VoteSigner {
+        @Override
+        public Bytes sign(Hash subject) {
+            return roll.sign(publicKey, subject);
+        }
+    }
+
+    SimulatedHost(SimulatedRoll roll, int index, long id, ValueInterner interner) {
+        this.roll = roll;
+        this.index = index;
+        this.id = id;
+        this.interner = interner;
+    }
+
+    @Override
+    public Bytes authority() {
+        return SimulatedRoll.AUTHORITY;
+    }
+
+    @Override
+    public Hash identity() {
+        return Hash.of(id, 0, 0, 0);
+    }
+
+    @Override
+    public VoteSigner signer() {
+        return new ReceiptSigner(roll, IdealKeys.encode(id, SimulatedRoll.PUBLIC_KEY_BYTES));
+    }
+
+    @Override
+    public SignatureCheck signatures() {
+        return roll;
+    }
+
+    @Override
+    public AggregateScheme scheme() {
+        return roll.keys();
+    }
+
+    @Override
+    public Bytes sign(Hash subject) {
+        return roll.keys().sign(index, subject);
+    }
+
+    @Override
+    public @Nullable Place place(Hash root) {
+        return roll(root) == null ? null : roll.place(index);
+    }
+
+    @Override
+    public void store(Place place) {
+        // an agent on the roll has its place already
+    }
+
+    @Override
+    public @Nullable Roll roll(Hash root) {
+        return root.equals(roll.header().root()) ? roll : null;
+    }
+
+    @Override
+    public DecisionStore store() {
+        return this;
+    }
+
+    @Override
+    public ValueInterner interner() {
+        return interner;
+    }
+
+    @Override
+    public Map<String, Bytes> readAll() {
+        return new TreeMap<>(disk);
+    }
+
+    @Override
+    public boolean persist(Map<String, Bytes> changes) {
+        changes.forEach((name, bytes) -> disk.compute(name, (_, _) -> bytes.length() == 0 ? null : bytes));
+        return true;
+    }
+}
