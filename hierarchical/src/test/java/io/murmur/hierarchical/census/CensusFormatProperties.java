@@ -16,7 +16,9 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -110,6 +112,17 @@ class CensusFormatProperties {
         messages()
                 .forEach(message ->
                         assertEquals(message, CensusMessage.read(message.wrap().body())));
+    }
+
+    @Example
+    void aStoredChoiceIsReadInTheFormatOfTheRelease() {
+        CensusSwarm.TestHost disk = new CensusSwarm(1, 1).host(0);
+
+        assertTrue(new CensusRecords(disk).choose(entry(), 2, 0));
+
+        Bytes stored = Bytes.of(HexFormat.of().parseHex("0200000000000000050000000000000007"));
+        assertEquals(Map.of("census/choice/" + entry().id().hex(), stored), disk.readAll());
+        assertEquals(2, new CensusRecords(disk).choice(entry().id()));
     }
 
     @Property
