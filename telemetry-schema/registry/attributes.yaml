@@ -607,6 +607,14 @@ attributes:
       members:
         - {id: answering, value: answering, brief: Voters are casting their ballots., stability: development}
         - {id: due, value: due, brief: "A quorum has made the same choice or the deadline has passed, and the voters are agreeing on the result.", stability: development}
+  - key: murmur.countersignature.step
+    stability: development
+    brief: What an agent did with a post-quantum countersignature.
+    type:
+      members:
+        - {id: signed, value: signed, brief: It countersigned a block as a voter., stability: development}
+        - {id: verified, value: verified, brief: It collected a valid countersignature., stability: development}
+        - {id: rejected, value: rejected, brief: "A voter's key was not the attested one, or its signature was invalid.", stability: development}
   - key: murmur.question.outcome
     stability: development
     brief: The result of a question.

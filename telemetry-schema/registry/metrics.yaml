@@ -635,6 +635,17 @@ metrics:
     unit: "{round}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.decision.countersignatures
+    stability: development
+    requirement_level: recommended
+    brief: Number of post-quantum countersignatures that the agent made or checked.
+    instrument: counter
+    unit: "{signature}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.countersignature.step]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.countersignature.step
+        requirement_level: required
   - name: murmur.decision.duration
     stability: development
     requirement_level: recommended

@@ -101,6 +101,9 @@ public final class MurmurAttributes {
     /** The outcome of counting the swarm. */
     public static final AttributeKey<String> COUNT_OUTCOME = AttributeKey.stringKey("murmur.count.outcome");
 
+    /** What an agent did with a post-quantum countersignature. */
+    public static final AttributeKey<String> COUNTERSIGNATURE_STEP = AttributeKey.stringKey("murmur.countersignature.step");
+
     /** The number of live agents that an answer covers. */
     public static final AttributeKey<Long> COVERAGE_AGENTS = AttributeKey.longKey("murmur.coverage.agents");
 
@@ -684,6 +687,27 @@ public final class MurmurAttributes {
         private final String value;
 
         CountOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** What an agent did with a post-quantum countersignature. */
+    public enum CountersignatureStep {
+        /** It countersigned a block as a voter. */
+        SIGNED("signed"),
+        /** It collected a valid countersignature. */
+        VERIFIED("verified"),
+        /** A voter's key was not the attested one, or its signature was invalid. */
+        REJECTED("rejected");
+
+        private final String value;
+
+        CountersignatureStep(String value) {
             this.value = value;
         }
 
@@ -1774,6 +1798,7 @@ public final class MurmurAttributes {
         static final Attribute CONTENT_FETCH_OUTCOME = new Attribute(MurmurAttributes.CONTENT_FETCH_OUTCOME, List.of("fetched", "missing"), Stability.DEVELOPMENT);
         static final Attribute CONTENT_HASH = new Attribute(MurmurAttributes.CONTENT_HASH, List.of(), Stability.DEVELOPMENT);
         static final Attribute COUNT_OUTCOME = new Attribute(MurmurAttributes.COUNT_OUTCOME, List.of("whole", "partial", "unanswered"), Stability.DEVELOPMENT);
+        static final Attribute COUNTERSIGNATURE_STEP = new Attribute(MurmurAttributes.COUNTERSIGNATURE_STEP, List.of("signed", "verified", "rejected"), Stability.DEVELOPMENT);
         static final Attribute COVERAGE_AGENTS = new Attribute(MurmurAttributes.COVERAGE_AGENTS, List.of(), Stability.DEVELOPMENT);
         static final Attribute COVERAGE_GROUPS = new Attribute(MurmurAttributes.COVERAGE_GROUPS, List.of(), Stability.DEVELOPMENT);
         static final Attribute COVERAGE_MISSING_AGENTS = new Attribute(MurmurAttributes.COVERAGE_MISSING_AGENTS, List.of(), Stability.DEVELOPMENT);

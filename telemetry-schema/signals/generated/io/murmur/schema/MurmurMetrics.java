@@ -300,6 +300,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Number of post-quantum countersignatures that the agent made or checked. */
+    public static final Signal.Metric DECISION_COUNTERSIGNATURES = new Signal.Metric(
+            "murmur.decision.countersignatures",
+            Instrument.COUNTER,
+            false,
+            "{signature}",
+            "Number of post-quantum countersignatures that the agent made or checked.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.COUNTERSIGNATURE_STEP, Requirement.REQUIRED)));
+
     /** Duration of consensus on a block of results, from the voter's first step. */
     public static final Signal.Metric DECISION_DURATION = new Signal.Metric(
             "murmur.decision.duration",
@@ -1427,6 +1438,7 @@ public final class MurmurMetrics {
             CONTENT_FETCHES,
             CONTENT_IO,
             DECISION_CONTRADICTIONS,
+            DECISION_COUNTERSIGNATURES,
             DECISION_DURATION,
             DECISION_FAILED_ROUNDS,
             DECISION_REFUSALS,
@@ -1535,6 +1547,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.agent.voter", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.clock.difference", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.decision.contradictions", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.decision.countersignatures", new Basic(List.of("murmur.countersignature.step"), List.of(), List.of())),
             Map.entry("murmur.decision.failed_rounds", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.dns.answers", new Basic(List.of("murmur.dns.outcome"), List.of(), List.of())),
             Map.entry("murmur.epoch.voters", new Basic(List.of(), List.of(), List.of())),
@@ -1710,6 +1723,11 @@ public final class MurmurMetrics {
     /** Number of equivocations detected, in which a voter signed two conflicting messages. Unit: {@code {contradiction}}. */
     public static LongCounterBuilder decisionContradictions(Meter meter) {
         return meter.counterBuilder(DECISION_CONTRADICTIONS.name()).setUnit(DECISION_CONTRADICTIONS.unit()).setDescription(DECISION_CONTRADICTIONS.brief());
+    }
+
+    /** Number of post-quantum countersignatures that the agent made or checked. Unit: {@code {signature}}. */
+    public static LongCounterBuilder decisionCountersignatures(Meter meter) {
+        return meter.counterBuilder(DECISION_COUNTERSIGNATURES.name()).setUnit(DECISION_COUNTERSIGNATURES.unit()).setDescription(DECISION_COUNTERSIGNATURES.brief());
     }
 
     /** Duration of consensus on a block of results, from the voter's first step. Unit: {@code s}. */

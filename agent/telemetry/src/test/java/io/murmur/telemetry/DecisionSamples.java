@@ -68,6 +68,9 @@ final class DecisionSamples {
             QuestionResult result = new QuestionResult(QUESTION, outcome, choice, Bytes.NONE);
             events.add(new DecisionEvent.Decided(result, 3, 1));
         }
+        for (DecisionEvent.Countersigned.Step step : DecisionEvent.Countersigned.Step.values()) {
+            events.add(new DecisionEvent.Countersigned(step));
+        }
         for (DecisionEvent.Reason reason : DecisionEvent.Reason.values()) {
             events.add(new DecisionEvent.Rejected(EventSamples.PEER, reason));
         }

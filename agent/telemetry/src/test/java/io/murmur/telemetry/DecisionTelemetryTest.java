@@ -55,6 +55,9 @@ class DecisionTelemetryTest {
             assertEquals(
                     Map.of("malformed", 1L, "forged", 1L, "stranger", 1L),
                     by(MurmurAttributes.ERROR_TYPE, MurmurMetrics.DECISION_REFUSALS));
+            assertEquals(
+                    Map.of("signed", 1L, "verified", 1L, "rejected", 1L),
+                    by(MurmurAttributes.COUNTERSIGNATURE_STEP, MurmurMetrics.DECISION_COUNTERSIGNATURES));
             assertEquals(1, value(MurmurMetrics.QUESTION_VOTES));
             assertEquals(1, value(MurmurMetrics.DECISION_FAILED_ROUNDS));
             assertEquals(1, value(MurmurMetrics.DECISION_CONTRADICTIONS));

@@ -48,7 +48,7 @@ public final class VotingProtocols {
     }
 
     void receive(Bytes body, long from, Reply reply) {
-        if (decisions != null && body.first() == Family.DECISION) {
+        if (decisions != null && (body.first() == Family.DECISION || body.first() == Family.COUNTERSIGNATURE)) {
             decisions.receive(body, from, reply);
         } else if (censuses != null && body.first() == Family.CENSUS) {
             censuses.receive(body, from, reply);

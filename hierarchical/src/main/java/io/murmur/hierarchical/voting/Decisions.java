@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.voting;
 
 import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.chain.AuthorityStore;
 import io.murmur.hierarchical.voting.chain.Chain;
 import io.murmur.hierarchical.voting.chain.ChainPublisher;
@@ -19,6 +20,10 @@ import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.SupportSurvey;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
+import io.murmur.hierarchical.voting.countersign.Attestation;
+import io.murmur.hierarchical.voting.countersign.Collected;
+import io.murmur.hierarchical.voting.countersign.Countersigner;
+import io.murmur.hierarchical.voting.countersign.Countersigning;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
@@ -27,6 +32,7 @@ import io.murmur.hierarchical.voting.proof.DecisionCodec;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.hierarchical.voting.proof.Evidence;
 import io.murmur.hierarchical.voting.voter.Voter;
+import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.merkle.Hash;
@@ -57,6 +63,12 @@ public final class Decisions {
     private final QuestionIntake questionIntake;
     private final CertificateIntake certificateIntake;
 
+    private final Bytes publicKey;
+    private @Nullable Countersigner countersigner;
+
+    /** Null until the authority has published an attestation. */
+    private @Nullable Countersigning countersigning;
+
     private boolean isStale;
     private boolean isScanning;
 
@@ -76,6 +88,7 @@ public final class Decisions {
         this.local = local;
         this.signatures = signatures;
         this.authority = authority;
+        this.publicKey = own.publicKey();
         this.store = new AuthorityStore(store);
         this.questions = new Questions(this::isUndecided, local::nowMillis);
         this.identity = VoterDirectory.identity(own.publicKey(), hasher());
@@ -86,6 +99,12 @@ public final class Decisions {
         this.droppedQuestions = new DroppedQuestions(local, this.store);
         this.questionIntake = new QuestionIntake(local, follower, questions, lists, droppedQuestions);
         this.certificateIntake = new CertificateIntake(local, settings, signatures, follower);
+    }
+
+    /** Lets this agent take part in post-quantum certificates. Call it before {@link #start}. */
+    public Decisions countersigningWith(Countersigner key) {
+        countersigner = key;
+        return this;
     }
 
     private Hasher hasher() {
@@ -124,8 +143,15 @@ public final class Decisions {
         }
     }
 
-    /** Handles a message from another voter. */
+    /** Handles a message of voting or of countersigning. */
     public void receive(Bytes body, long sender, Reply reply) {
+        if (body.first() == Family.COUNTERSIGNATURE) {
+            Chain chain = follower.chain();
+            if (countersigning != null && chain != null) {
+                countersigning.receive(body, sender, reply, chain);
+            }
+            return;
+        }
         Content content = DecisionCodec.read(body, hasher());
         Voter voter = follower.voter();
         if (content == null) {
@@ -141,6 +167,8 @@ public final class Decisions {
         Chain chain = follower.chain();
         if (token == ChainPublisher.TIMER) {
             follower.publisher().fire();
+        } else if (token == Countersigning.TIMER && countersigning != null) {
+            countersigning.fire();
         } else if (token == QuestionIntake.TIMER && chain != null) {
             questionIntake.fire(chain);
         } else if (voter != null) {
@@ -156,6 +184,9 @@ public final class Decisions {
         } while (chain != null && questionIntake.review(chain));
         questionIntake.settle();
         follower.publisher().settle();
+        if (countersigning != null) {
+            countersigning.settle();
+        }
     }
 
     private void settleVoter() {
@@ -186,6 +217,8 @@ public final class Decisions {
             onEpochEntry(entry);
         } else if (name.startsWith(DecisionNames.EVIDENCE)) {
             onEvidenceEntry(entry);
+        } else if (name.startsWith(DecisionNames.ATTESTATION)) {
+            onAttestationEntry(entry);
         } else if (name.equals(DecisionNames.VOTER) && voter != null) {
             voter.onAddressEntry(entry.owner(), Bytes.of(entry.value()));
         } else if (name.equals(DecisionNames.SUPPORT_REQUEST)) {
@@ -240,6 +273,16 @@ public final class Decisions {
             follower.enter(verified);
         } else if (isSignedByAuthority) {
             follower.onChange();
+        }
+    }
+
+    private void onAttestationEntry(Entry entry) {
+        Attestation attestation = Attestation.read(Bytes.of(entry.value()));
+        if (countersigner != null && attestation != null && attestation.isSignedBy(authority, signatures, hasher())) {
+            if (countersigning == null) {
+                countersigning = new Countersigning(local, publicKey, countersigner, follower.epochs());
+            }
+            countersigning.learn(attestation);
         }
     }
 
@@ -313,9 +356,20 @@ public final class Decisions {
         return follower.survey();
     }
 
-    /** Returns a counter that changes whenever {@link #view} does. */
+    /** Returns the key under which this agent publishes an attestation. */
+    public byte[] attestationKey(Attestation attestation) {
+        return DecisionNames.key(identity, attestation.name());
+    }
+
+    /** Requests the countersignatures of a decided block, as {@link Countersigning#collect} does. */
+    public Collected collectCountersignatures(long nowNanos, Block block, long waitNanos) {
+        local.now(nowNanos);
+        return countersigning == null ? Collected.Refused.NOT_ATTESTED : countersigning.collect(block, waitNanos);
+    }
+
+    /** Returns a counter that changes whenever {@link #view} does, and when countersignatures may be complete. */
     public long version() {
-        return follower.version();
+        return follower.version() + (countersigning == null ? 0 : countersigning.version());
     }
 
     /** Returns a snapshot of the epochs, questions and results known to this agent. */

@@ -33,6 +33,9 @@ public final class Family {
     /** Probes of the owners of expiring keys, and samples of agents that can confirm a write. */
     public static final int VALUES = 9;
 
+    /** Post-quantum countersignatures of decided blocks. */
+    public static final int COUNTERSIGNATURE = 12;
+
     private Family() {}
 
     /** Returns whether a datagram contains a message of any of these families. */

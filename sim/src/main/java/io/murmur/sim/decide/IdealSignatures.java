@@ -3,6 +3,8 @@ package io.murmur.sim.decide;
 import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
 
 import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.countersign.Countersignature;
+import io.murmur.hierarchical.voting.countersign.Countersigner;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.VoteSigner;
@@ -11,6 +13,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * Signatures that cost one hash. They are trivially forgeable, but simulated voters, even Byzantine ones, sign only
@@ -43,6 +46,37 @@ final class IdealSignatures {
                 return IdealSignatures.this.sign(key, subject);
             }
         };
+    }
+
+    /** Returns the post-quantum key that goes with a public key. It has the length of a real one. */
+    static Bytes postQuantumKey(Bytes key) {
+        return Bytes.of(Arrays.copyOf(key.toArray(), Countersignature.KEY_BYTES));
+    }
+
+    /** Returns an agent's post-quantum key. One that forges signs another subject. */
+    Countersigner countersigner(int agent, boolean forges) {
+        Bytes key = postQuantumKey(key(agent));
+        return new Countersigner() {
+            @Override
+            public Bytes publicKey() {
+                return key;
+            }
+
+            @Override
+            public Bytes sign(Hash subject) {
+                return countersign(key, forges ? Hash.ZERO : subject);
+            }
+
+            @Override
+            public boolean verify(Bytes publicKey, Hash subject, Bytes signature) {
+                return countersign(publicKey, subject).equals(signature);
+            }
+        };
+    }
+
+    private Bytes countersign(Bytes key, Hash subject) {
+        byte[] signature = sign(key.part(0, EpochVoter.KEY_BYTES), subject).toArray();
+        return Bytes.of(Arrays.copyOf(signature, Countersignature.SIGNATURE_BYTES));
     }
 
     Bytes sign(Signed message, Epoch epoch) {

@@ -37,6 +37,16 @@ public enum Domain {
     VOTE("murmur 2026 v1 vote"),
     /** A statement that the swarm's authority signs. */
     AUTHORITY("murmur 2026 v1 authority"),
+    /** What a voter countersigns with its post-quantum key. */
+    COUNTERSIGNATURE("murmur 2026 v1 countersignature"),
+    /** The authority's attestation of the voters' post-quantum keys. */
+    ATTESTATION("murmur 2026 v1 attestation"),
+    /** A post-quantum public key. The hash is its fingerprint. */
+    POST_QUANTUM_KEY("murmur 2026 v1 post-quantum key"),
+    /** The secret of an identity. The hash is the seed of its post-quantum key. */
+    POST_QUANTUM_SEED("murmur 2026 v1 post-quantum seed"),
+    /** A voter's two public keys, which it presents to the authority. */
+    POST_QUANTUM_REQUEST("murmur 2026 v1 post-quantum request"),
     /** A passport (signed identity) without its signature. */
     PASSPORT("murmur 2026 v1 passport"),
     /** The authority's revocation list, without its signature. */

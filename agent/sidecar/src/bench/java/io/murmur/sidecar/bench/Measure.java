@@ -18,7 +18,7 @@ import java.util.Random;
  * Runs the benchmarks of docs/reference/benchmarks.md: {@code join N}, {@code update N}, {@code death N}, {@code load N
  * SECONDS}, {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N},
  * {@code stall N PER_SECOND SECONDS}, {@code services N}, {@code dns INSTANCES}, {@code lookups INSTANCES SECONDS}, {@code choose N}, {@code page N
- * SECONDS}, {@code unused N OTHER_CHECKOUT}.
+ * SECONDS}, {@code unused N OTHER_CHECKOUT}, {@code jmh REGEX}.
  */
 public final class Measure {
     private static final Random RANDOM = new Random(7);
@@ -26,6 +26,10 @@ public final class Measure {
     private Measure() {}
 
     public static void main(String[] args) throws Exception {
+        if (args[0].equals("jmh")) {
+            org.openjdk.jmh.Main.main(new String[] {args[1]});
+            return;
+        }
         int agents = Integer.parseInt(args[1]);
         switch (args[0]) {
             case "join" -> join(agents, 10);

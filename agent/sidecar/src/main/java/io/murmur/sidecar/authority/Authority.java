@@ -1,5 +1,6 @@
 package io.murmur.sidecar.authority;
 
+import io.murmur.hierarchical.voting.countersign.Attestation;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.Passport;
@@ -14,6 +15,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.PostQuantumKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -82,6 +84,21 @@ public final class Authority {
     /** Signs an epoch, which makes it a trust anchor for certificates. */
     public SignedEpoch sign(Epoch epoch) {
         return new SignedEpoch(epoch, key.sign(SignedEpoch.subject(epoch, hasher)));
+    }
+
+    /**
+     * Attests an epoch and the post-quantum keys of its voters.
+     *
+     * @param fingerprints by voter; {@link Hash#ZERO} for a voter without a key
+     */
+    public Attestation attest(Epoch epoch, List<Hash> fingerprints) {
+        return Attestation.of(epoch, clock.millis(), fingerprints, new PostQuantumKey(key), key, hasher);
+    }
+
+    /** Returns the text of the file with both public keys. */
+    public String publicKeys() {
+        return SwarmFile.AUTHORITY.text(key.publicKey())
+                + SwarmFile.POST_QUANTUM_AUTHORITY.text(new PostQuantumKey(key).publicKey());
     }
 
     /** Returns whether the trail starts at an epoch that this authority signed, and every link in it was decided. */

@@ -1,5 +1,8 @@
 package io.murmur.sidecar.authority;
 
+import io.murmur.hierarchical.voting.countersign.Attestation;
+import io.murmur.hierarchical.voting.countersign.Countersignature;
+import io.murmur.hierarchical.voting.countersign.Countersignatures;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
@@ -113,6 +116,34 @@ public final class SwarmFile<T> {
             "A decision of a swarm. To check it: murmur verify FILE --authority authority.pub",
             DecisionProof::encode,
             DecisionProof::read);
+
+    /** The post-quantum part of a certificate. It follows the certificate in the same file. */
+    public static final SwarmFile<Countersignatures> COUNTERSIGNATURES = new SwarmFile<>(
+            "COUNTERSIGNATURES",
+            "Its countersignatures. To check both: murmur verify FILE --authority authority-pq.pub --post-quantum",
+            Countersignatures::encode,
+            (bytes, hasher) -> Countersignatures.read(bytes));
+
+    /** The authority's ML-DSA-87 public key. It follows the Ed25519 key in the same file. */
+    public static final SwarmFile<Bytes> POST_QUANTUM_AUTHORITY = new SwarmFile<>(
+            "POST QUANTUM AUTHORITY PUBLIC KEY",
+            "Its post-quantum public key, for murmur verify --post-quantum.",
+            key -> key,
+            (bytes, hasher) -> bytes.length() == Countersignature.KEY_BYTES ? bytes : null);
+
+    /** A voter's ML-DSA-87 public key. */
+    public static final SwarmFile<VoterKey> VOTER_KEY = new SwarmFile<>(
+            "POST QUANTUM VOTER KEY",
+            "A voter's post-quantum public key. To attest it: murmur ca attest founding.epoch *.pqkey",
+            VoterKey::encode,
+            (bytes, hasher) -> VoterKey.read(bytes));
+
+    /** The post-quantum keys of a voter set, signed by the authority. */
+    public static final SwarmFile<Attestation> ATTESTATION = new SwarmFile<>(
+            "ATTESTATION",
+            "The post-quantum keys of a swarm's voters. To publish it: murmur attestation publish FILE",
+            Attestation::encode,
+            (bytes, hasher) -> Attestation.read(bytes));
 
     /** The chain of epochs that leads to the current voter set. */
     public static final SwarmFile<EpochTrail> VOTERS = new SwarmFile<>(

@@ -40,6 +40,7 @@ import io.murmur.sidecar.cli.swarm.LeaderCommand;
 import io.murmur.sidecar.cli.swarm.MembersCommand;
 import io.murmur.sidecar.cli.swarm.PatternsCommand;
 import io.murmur.sidecar.cli.swarm.TreeCommand;
+import io.murmur.sidecar.cli.voting.AttestationCommand;
 import io.murmur.sidecar.cli.voting.CaCommand;
 import io.murmur.sidecar.cli.voting.CancelCommand;
 import io.murmur.sidecar.cli.voting.DecisionsCommand;
@@ -131,6 +132,7 @@ public final class Murmur implements Runnable {
             FoundCommand.class,
             VotersCommand.class,
             EvidenceCommand.class,
+            AttestationCommand.class,
             RevokeCommand.class,
             InviteCommand.class,
             HealthCommand.class,

@@ -44,6 +44,10 @@ public enum ProblemKind {
             "The name belongs to a value of another kind, such as a set or a counter."),
     NOT_DEAD(409, "The member is not dead", "Only a dead member can be forgotten."),
     NO_VOTERS(409, "There are no voters yet", "This agent has not received the first voter set."),
+    NOT_ATTESTED(
+            409,
+            "The voters' post-quantum keys are not attested",
+            "The agent knows no attestation from which it can prove this result."),
     FOUNDED(409, "A different voter set exists", "The epoch does not follow the agent's current epoch."),
     CLOSED(409, "The question has a result", "It accepts no more votes and cannot be cancelled."),
     ANSWERED(409, "The agent has already voted", "An agent votes once on each question."),
@@ -120,6 +124,10 @@ public enum ProblemKind {
             503,
             "The ledger is unavailable",
             "No leader accepted the request before its deadline, a restore is in progress, or a restore cannot start because an agent is down or runs an older release. Nothing was changed."),
+    COUNTERSIGNATURES(
+            503,
+            "Too few countersignatures",
+            "No quorum of voters countersigned in time. The detail names those that are missing."),
     OUTCOME_UNKNOWN(504, "The outcome is unknown", "The ledger may have applied the write, or may still apply it."),
     COPIES(504, "Fewer copies than requested", "The write stays in effect and keeps spreading."),
     VERSION(505, "HTTP version not supported", "The request is not HTTP/1.0 or HTTP/1.1."),

@@ -63,6 +63,7 @@ final class DecisionLines {
                     DecisionEvent.Voted _,
                     DecisionEvent.Agreed _,
                     DecisionEvent.RoundFailed _,
+                    DecisionEvent.Countersigned _,
                     DecisionEvent.Rejected _ -> {}
         }
     }

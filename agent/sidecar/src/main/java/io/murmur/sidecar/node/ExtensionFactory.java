@@ -11,6 +11,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.security.PostQuantumKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class ExtensionFactory {
     }
 
     private Decisions decisions(AgentContext local) {
-        return new Decisions(local, DecisionSettings.LOCAL, store.owner(), signatures, authority, store.decisions());
+        return new Decisions(local, DecisionSettings.LOCAL, store.owner(), signatures, authority, store.decisions())
+                .countersigningWith(new PostQuantumKey(store.owner()));
     }
 }

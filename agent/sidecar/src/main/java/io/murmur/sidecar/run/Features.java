@@ -54,6 +54,7 @@ import io.murmur.sidecar.swarm.SwarmRoutes;
 import io.murmur.sidecar.swarm.TreeTroubles;
 import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.voting.DecisionRoutes;
+import io.murmur.sidecar.voting.PostQuantumRoutes;
 import io.murmur.sidecar.voting.QuorumTrouble;
 import io.murmur.sidecar.voting.VoterQuestions;
 import io.murmur.sidecar.watch.Feed;
@@ -145,6 +146,7 @@ final class Features {
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));
+        add(new PostQuantumRoutes(node, entries, store.owner()));
         add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
         add(new Enforcement(node, admission));
         LedgerHost ledger = startLedger(node, store, operations, telemetry);

@@ -237,6 +237,10 @@ final class QuestionRequests {
     }
 
     CertificateDocument certificate(String id) throws ApiException {
+        return new CertificateDocument(SwarmFile.CERTIFICATE.text(proof(id)));
+    }
+
+    DecisionProof proof(String id) throws ApiException {
         needs.requireVoters();
         DecisionView view = node.decisions().view();
         if (!(find(view, id) instanceof Closed closed)) {
@@ -248,9 +252,7 @@ final class QuestionRequests {
         }
         EpochTrail trail = VotingPreconditions.requireTrail(
                 view, closed.certificate().block().epoch());
-        DecisionProof proof =
-                new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
-        return new CertificateDocument(SwarmFile.CERTIFICATE.text(proof));
+        return new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
     }
 
     private static <T> T read(byte[] body, Class<T> type) throws ApiException {

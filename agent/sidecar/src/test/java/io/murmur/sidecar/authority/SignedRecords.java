@@ -49,6 +49,15 @@ final class SignedRecords {
                 .toList();
     }
 
+    /** Returns the secret key of a voter, by its index in the epoch. */
+    OwnerKey voter(int voter) {
+        return voters.get(voter);
+    }
+
+    OwnerKey authorityKey() {
+        return authority;
+    }
+
     private OwnerKey key(int number) {
         byte[] secret = new byte[OwnerKey.SECRET_BYTES];
         Arrays.fill(secret, (byte) number);

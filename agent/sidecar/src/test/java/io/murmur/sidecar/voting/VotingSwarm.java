@@ -7,6 +7,7 @@ import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
@@ -204,6 +205,14 @@ public final class VotingSwarm implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--api=127.0.0.1:" + sidecar.api().bound().getPort());
         return CommandResult.of(all.toArray(String[]::new));
+    }
+
+    /** Returns the body of the response to a GET at an agent. */
+    String get(int agent, String path) throws Exception {
+        return Requests.to(Objects.requireNonNull(agents[agent]))
+                .get(path)
+                .body()
+                .strip();
     }
 
     /** Posts a body to an agent's API, and returns the status of the response. */

@@ -68,6 +68,8 @@ public final class Cells {
     static final int VOTES = allocateForVoters(MurmurMetrics.QUESTION_VOTES, Series.PLAIN);
     static final int FAILED_ROUNDS = allocateForVoters(MurmurMetrics.DECISION_FAILED_ROUNDS, Series.PLAIN);
     static final int CONTRADICTIONS = allocateForVoters(MurmurMetrics.DECISION_CONTRADICTIONS, Series.PLAIN);
+    static final int COUNTERSIGNATURES =
+            allocate(MurmurMetrics.DECISION_COUNTERSIGNATURES, Series.COUNTERSIGNATURES, Presence.ONCE_COUNTED);
     static final int DECISION_REFUSALS = allocateForVoters(MurmurMetrics.DECISION_REFUSALS, Series.DECISION_REFUSALS);
     static final int SENT = allocate(MurmurMetrics.NETWORK_DATAGRAMS, Series.DATAGRAMS);
     static final int UNSENT = SENT + 1;

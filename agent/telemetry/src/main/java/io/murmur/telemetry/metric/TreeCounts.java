@@ -94,6 +94,8 @@ final class TreeCounts {
             case DecisionEvent.Decided decided ->
                 tally.add(Cells.RESULTS + decided.result().outcome().ordinal(), 1);
             case DecisionEvent.RoundFailed _ -> tally.add(Cells.FAILED_ROUNDS, 1);
+            case DecisionEvent.Countersigned done ->
+                tally.add(Cells.COUNTERSIGNATURES + done.step().ordinal(), 1);
             case DecisionEvent.Equivocated _ -> tally.add(Cells.CONTRADICTIONS, 1);
             case DecisionEvent.Rejected refused ->
                 tally.add(Cells.DECISION_REFUSALS + refused.reason().ordinal(), 1);

@@ -29,6 +29,7 @@ import io.murmur.schema.MurmurAttributes.TraceContextOutcome;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -163,6 +164,12 @@ public final class Series {
             MurmurAttributes.QUESTION_OUTCOME,
             QuestionOutcome.values(),
             outcome -> TreeVocabulary.of(outcome).value());
+
+    /** By {@link DecisionEvent.Countersigned.Step}. */
+    public static final List<Attributes> COUNTERSIGNATURES = each(
+            MurmurAttributes.COUNTERSIGNATURE_STEP,
+            DecisionEvent.Countersigned.Step.values(),
+            step -> step.name().toLowerCase(Locale.ROOT));
 
     /** By {@link DecisionEvent.Reason}. */
     public static final List<Attributes> DECISION_REFUSALS = errors(DecisionEvent.Reason.values());

@@ -42,6 +42,17 @@ public sealed interface DecisionEvent extends Event.Extended {
      */
     record Equivocated(Evidence.Kind kind, long voter) implements DecisionEvent {}
 
+    /** The agent made or checked a post-quantum countersignature. */
+    record Countersigned(Step step) implements DecisionEvent {
+
+        /** What it did with the countersignature. */
+        public enum Step {
+            SIGNED,
+            VERIFIED,
+            REJECTED
+        }
+    }
+
     /** The agent rejected a message, which had no effect. */
     record Rejected(long from, Reason reason) implements DecisionEvent {}
 

@@ -25,6 +25,9 @@ public final class DecisionNames {
     /** Evidence, followed by the epoch's number and the accused voter's index. */
     public static final String EVIDENCE = "murmur/evidence/";
 
+    /** The authority's attestation of post-quantum keys, followed by a prefix of the epoch's hash. */
+    public static final String ATTESTATION = "murmur/attestation/";
+
     /** A voter's address, for voters in other groups. */
     public static final String VOTER = "murmur/voter";
 

@@ -7,6 +7,8 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
@@ -79,13 +81,32 @@ public final class VoterDirectory {
 
     /** Records the address that a voter published in an entry. */
     public void onAddressEntry(long id, Bytes address) {
-        RecordReader from = new RecordReader(address);
-        Address read = new Address(from.u64(), from.u64(), from.u16());
+        Address read = read(address);
         int voter = indexOf(id);
-        if (from.isComplete() && voter >= 0) {
+        if (read != null && voter >= 0) {
             heard[voter] = read;
             published.set(voter);
         }
+    }
+
+    private static @Nullable Address read(Bytes value) {
+        RecordReader from = new RecordReader(value);
+        Address address = new Address(from.u64(), from.u64(), from.u16());
+        return from.isComplete() ? address : null;
+    }
+
+    /** Returns a voter's address as any agent can find it, from the roster or the voter's entry; otherwise null. */
+    public static @Nullable Address find(AgentContext local, Hash identity) {
+        Member member = local.roster().find(identity.prefix());
+        if (member != null && member.status().live()) {
+            return member.address();
+        }
+        Entry entry = local.state()
+                .get(
+                        Scope.SWARM,
+                        DecisionNames.key(identity, DecisionNames.VOTER),
+                        local.tools().hasher());
+        return entry == null ? null : read(Bytes.of(entry.value()));
     }
 
     /** Publishes this agent's address for voters in other groups, if it has changed. */

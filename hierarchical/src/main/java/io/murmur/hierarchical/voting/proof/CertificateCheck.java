@@ -82,11 +82,18 @@ public final class CertificateCheck {
      * them after the given epoch.
      */
     public static boolean isByPresentVoters(DecisionProof decision, Epoch present) {
+        return isByPresentVoters(
+                decision,
+                decision.certificate().precommits().stream().map(Vote::voter).toList(),
+                present);
+    }
+
+    /** Applies the same test to other signers of the block, given by their indices in its epoch. */
+    public static boolean isByPresentVoters(DecisionProof decision, List<Integer> signers, Epoch present) {
         Epoch deciding = decision.trail().end();
         VoterSet voters = present.voterSet();
-        long weight = decision.certificate().precommits().stream()
-                .mapToInt(vote ->
-                        present.voter(deciding.voters().get(vote.voter()).key()))
+        long weight = signers.stream()
+                .mapToInt(signer -> present.voter(deciding.voters().get(signer).key()))
                 .filter(voter -> voter >= 0)
                 .mapToLong(voters::weight)
                 .sum();

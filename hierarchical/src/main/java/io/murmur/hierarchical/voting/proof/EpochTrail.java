@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,15 +31,21 @@ public record EpochTrail(SignedEpoch start, List<Link> links) {
 
     /** Returns the trail to the epoch with a number; null if part of it is unknown. */
     public static @Nullable EpochTrail to(int number, NavigableMap<Integer, StartedEpoch> started) {
+        return to(number, started, _ -> true);
+    }
+
+    /** Returns the trail from the last signed epoch of the same voters that {@code mayStart} accepts, or null. */
+    public static @Nullable EpochTrail to(
+            int number, NavigableMap<Integer, StartedEpoch> started, Predicate<Epoch> mayStart) {
         List<Link> links = new ArrayList<>();
         for (Map.Entry<Integer, StartedEpoch> each :
                 started.headMap(number, true).descendingMap().entrySet()) {
             SignedEpoch signedEpoch = each.getValue().signedEpoch();
             Certificate namedBy = each.getValue().namedBy();
-            if (signedEpoch.isSigned()) {
+            if (signedEpoch.isSigned() && mayStart.test(signedEpoch.epoch())) {
                 return new EpochTrail(signedEpoch, List.copyOf(links.reversed()));
             }
-            if (namedBy == null) {
+            if (namedBy == null || signedEpoch.epoch().changes() == 0) {
                 return null;
             }
             links.add(new Link(namedBy, signedEpoch.epoch()));

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
             DelegateCommand.class,
             VoterSetCommands.Found.class,
             VoterSetCommands.Checkpoint.class,
+            AttestCommand.class,
             PassportCommands.Revoke.class,
             PermitCommand.class
         })

@@ -22,6 +22,10 @@ import picocli.CommandLine.Parameters;
         name = "decisions",
         description = "List recent results, or show the result of one question. Exits with 1 if it has none.")
 public final class DecisionsCommand extends ApiCommand {
+
+    /** The default wait of the route, and time for it to look up the names of missing voters. */
+    private static final Duration COUNTERSIGNATURES_TIMEOUT = Duration.ofSeconds(15);
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -38,8 +42,17 @@ public final class DecisionsCommand extends ApiCommand {
             description = "Write the certificate, with which `murmur verify` checks the result.")
     private @Nullable Path out;
 
+    @Option(
+            names = "--post-quantum",
+            description =
+                    "With --out: add the voters' ML-DSA-87 countersignatures, and wait up to 10 s for a quorum of them.")
+    private boolean postQuantum;
+
     @Override
     public Integer call() {
+        if (postQuantum && out == null) {
+            throw new Failure(Failure.MISUSE, "--post-quantum needs --out");
+        }
         if (id == null) {
             if (out != null || !wait.equals("0s")) {
                 throw new Failure(Failure.MISUSE, "--out and --wait need the ID of a question");
@@ -55,7 +68,10 @@ public final class DecisionsCommand extends ApiCommand {
             return Failure.NEGATIVE;
         }
         if (out != null) {
-            String response = client().get("/v1/decisions/" + question.id() + "/certificate");
+            String decision = "/v1/decisions/" + question.id();
+            String response = postQuantum
+                    ? client().get(decision + "/post-quantum-certificate", COUNTERSIGNATURES_TIMEOUT)
+                    : client().get(decision + "/certificate");
             OutputFile.write(out, Json.read(response, CertificateDocument.class).certificate());
         }
         return 0;

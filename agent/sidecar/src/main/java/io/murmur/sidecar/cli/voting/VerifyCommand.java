@@ -62,6 +62,12 @@ public final class VerifyCommand implements Callable<Integer> {
                     + " unless its signers have more than a third of their weight.")
     private @Nullable Path voters;
 
+    @Option(
+            names = "--post-quantum",
+            description =
+                    "Also demand a quorum of ML-DSA-87 countersignatures. --authority must be the file authority-pq.pub.")
+    private boolean postQuantum;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -82,9 +88,11 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private VerifyResult verdict(Bytes trusted, Map<Bytes, String> names) throws SwarmFileException {
         Epoch current = voters == null ? null : readVoters(voters, trusted);
+        PostQuantumVerifier countersigned =
+                new PostQuantumVerifier(trusted, postQuantum ? PostQuantumVerifier.authorityIn(authority) : null);
         Bytes encoded;
         try {
-            if (SwarmFile.EVIDENCE.matches(file)) {
+            if (!postQuantum && SwarmFile.EVIDENCE.matches(file)) {
                 return verdict(SwarmFile.EVIDENCE.read(file), trusted, names);
             }
             encoded = SwarmFile.CERTIFICATE.bytes(file);
@@ -98,7 +106,7 @@ public final class VerifyCommand implements Callable<Integer> {
             case Verification.Accepted accepted
             when current != null && !CertificateCheck.isByPresentVoters(accepted.decision(), current) ->
                 VerifyResult.rejected(RejectionReason.FORMER_VOTERS, explain(RejectionReason.FORMER_VOTERS));
-            case Verification.Accepted accepted -> VerifyResult.accepted(accepted, names);
+            case Verification.Accepted accepted -> countersigned.verdict(file, accepted, current, names);
             case Verification.Rejected(RejectionReason why) -> VerifyResult.rejected(why, explain(why));
         };
     }

@@ -50,6 +50,7 @@ record VerifyResult(
      * @param time when the answers were counted, in UTC
      * @param quorum the minimum weight that decides
      * @param weight the total weight of all voters
+     * @param postQuantum the state of its countersignatures: absent, unchecked or verified
      */
     record Decision(
             String id,
@@ -59,7 +60,8 @@ record VerifyResult(
             String time,
             long quorum,
             long weight,
-            List<Voter> voters) {}
+            List<Voter> voters,
+            String postQuantum) {}
 
     /**
      * One voter's part in a result.
@@ -75,7 +77,11 @@ record VerifyResult(
             boolean signed) {}
 
     static VerifyResult rejected(RejectionReason why, String message) {
-        return new VerifyResult(false, why.name().toLowerCase(Locale.ROOT), message, null, null);
+        return rejected(why.name().toLowerCase(Locale.ROOT), message);
+    }
+
+    static VerifyResult rejected(String reason, String message) {
+        return new VerifyResult(false, reason, message, null, null);
     }
 
     static VerifyResult accepted(EquivocationProof found, Map<Bytes, String> names) {
@@ -86,7 +92,7 @@ record VerifyResult(
         return new VerifyResult(true, null, null, null, liar);
     }
 
-    static VerifyResult accepted(Verification.Accepted found, Map<Bytes, String> names) {
+    static VerifyResult accepted(Verification.Accepted found, Map<Bytes, String> names, String postQuantum) {
         Epoch epoch = found.decision().trail().end();
         Question question = found.question();
         QuestionResult result = found.result();
@@ -117,7 +123,8 @@ record VerifyResult(
                         Display.time(found.decision().certificate().block().millis()),
                         all.quorum(),
                         all.total(),
-                        voters),
+                        voters,
+                        postQuantum),
                 null);
     }
 
@@ -142,6 +149,7 @@ record VerifyResult(
         out.println("result    " + result(decision));
         out.println("time      " + decision.time);
         out.println("quorum    " + decision.quorum + " of a weight of " + decision.weight);
+        out.println("security  " + security(decision));
         Table table = new Table("VOTER", "ID", "WEIGHT", "ANSWER", "SIGNED");
         for (Voter voter : decision.voters) {
             table.row(
@@ -152,6 +160,14 @@ record VerifyResult(
                     voter.signed ? "yes" : "-");
         }
         table.print(out);
+    }
+
+    private static String security(Decision decided) {
+        return switch (decided.postQuantum) {
+            case "verified" -> "post-quantum: a quorum signed with Ed25519, and a quorum with ML-DSA-87";
+            case "unchecked" -> "classical: its countersignatures are checked only with --post-quantum";
+            default -> "classical only: it has no post-quantum countersignatures";
+        };
     }
 
     private static String result(Decision decided) {
