@@ -2486,6 +2486,117 @@ paths:
           description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/post-quantum/key:
+    get:
+      operationId: getPost-quantumKey
+      summary: "Returns this agent's post-quantum public key, for the authority."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoterKey"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/post-quantum/attestation:
+    post:
+      operationId: postPost-quantumAttestation
+      summary: Publishes the voters' post-quantum keys. The body is the file that `murmur ca attest` writes.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Attestation"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`forged`: The authority did not sign this."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/decisions/{question}/post-quantum-certificate:
+    get:
+      operationId: getDecisionsByQuestionPost-quantum-certificate
+      summary: "Collects the voters' countersignatures of a result, and returns its certificate with them."
+      parameters:
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or a unique prefix of it."
+          schema:
+            type: string
+        - name: within
+          in: query
+          required: false
+          description: How long to wait for a quorum of countersignatures. At most `1m`.
+          schema:
+            type: string
+            default: 10s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Certificate"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`no-voters`: There are no voters yet. `not-attested`: The voters' post-quantum keys are not attested."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/revocations:
     post:
       operationId: postRevocations
@@ -5202,6 +5313,21 @@ components:
         until:
           type: string
           description: "the deadline for answers: a duration such as `10m`, or an instant such as `2027-01-31T12:00:00Z`. It is capped at 366 days"
+    Attestation:
+      description: A published attestation.
+      type: object
+      required:
+        - voters
+        - keys
+      properties:
+        voters:
+          type: integer
+          format: int32
+          description: the number of voters in its voter set
+        keys:
+          type: integer
+          format: int32
+          description: how many of them have a post-quantum key in it
     Certificate:
       description: Everything that a third party needs to verify a result.
       type: object
@@ -7485,6 +7611,23 @@ components:
           type: number
           format: double
           description: its stake after the change
+    VoterKey:
+      description: This agent's post-quantum public key.
+      type: object
+      required:
+        - name
+        - fingerprint
+        - key
+      properties:
+        name:
+          type: string
+          description: the agent's name
+        fingerprint:
+          type: string
+          description: the hash of the key in 64 hexadecimal digits
+        key:
+          type: string
+          description: the text of the file that `murmur ca attest` reads
     Voters:
       description: "The voters, and the history of their standing."
       type: object

@@ -329,7 +329,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
                 }
             }
             case Family.TOP -> treeProtocol.onTopMessage(body, datagram, reply);
-            case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS -> voting.receive(body, datagram.sender(), reply);
+            case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
+                voting.receive(body, datagram.sender(), reply);
             default -> inbox().reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }

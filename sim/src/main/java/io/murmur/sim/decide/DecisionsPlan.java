@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param observers the number of agents without a vote, indexed after the voters
  * @param tree the settings of the tree of groups; null for a flat swarm
  * @param troubles the kinds from which each seed draws further questions and faults
+ * @param countersign null unless the run ends with post-quantum certificates
  */
 public record DecisionsPlan(
         int voters,
@@ -26,6 +27,7 @@ public record DecisionsPlan(
         List<QuestionBatch> questions,
         List<DecisionsFault> faults,
         Set<TroubleKind> troubles,
+        @Nullable CountersignPlan countersign,
         long seed) {
     /** The number of voters unless a scenario or an option sets it. */
     public static final int VOTERS_DEFAULT = 4;
@@ -50,7 +52,7 @@ public record DecisionsPlan(
     /** Returns a plan in which the seed determines all questions and faults. */
     public static DecisionsPlan of(int voters, Set<TroubleKind> troubles) {
         return new DecisionsPlan(
-                voters, observersForTroubles(voters), SHORT_MEMORY, null, List.of(), List.of(), troubles, 1);
+                voters, observersForTroubles(voters), SHORT_MEMORY, null, List.of(), List.of(), troubles, null, 1);
     }
 
     /** Returns enough observers to replace a quorum of the voters, and one that never votes. */
@@ -69,7 +71,7 @@ public record DecisionsPlan(
 
     /** Returns a copy with another seed. */
     public DecisionsPlan withSeed(long other) {
-        return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, other);
+        return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, countersign, other);
     }
 
     /** Returns the total number of agents. */
@@ -83,7 +85,8 @@ public record DecisionsPlan(
         allQuestions.addAll(drawnQuestions);
         List<DecisionsFault> allFaults =
                 Stream.concat(faults.stream(), drawnFaults.stream()).toList();
-        return new DecisionsPlan(voters, observers, settings, tree, allQuestions, allFaults, Set.of(), seed);
+        return new DecisionsPlan(
+                voters, observers, settings, tree, allQuestions, allFaults, Set.of(), countersign, seed);
     }
 
     /** Returns when the last fault ends and the last question is due. */

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param refused the number that they rejected
  * @param results the number that got a result
  * @param blocks the length of the chain
+ * @param countersigned the number of agents that got a post-quantum certificate
  * @param weights each voter's final percentage of the weight, by name; empty unless the rule has factors
  */
 public record DecisionsResult(
@@ -21,6 +22,7 @@ public record DecisionsResult(
         int refused,
         int results,
         long blocks,
+        int countersigned,
         Map<String, Double> weights,
         int rounds,
         double seconds,

@@ -39,6 +39,7 @@ public final class DecisionsRun {
     private @Nullable Hash lastQuestion;
     private boolean isSettled;
     private int rounds;
+    private int countersigned;
     private long startNanos;
 
     private DecisionsRun(DecisionsPlan given) {
@@ -79,9 +80,21 @@ public final class DecisionsRun {
         time.after(plan.calmNanos() + 1, () -> time.retry(POLL_NANOS, this::settle));
         time.run(() -> isSettled || !oneResult.violations().isEmpty(), startNanos + plan.calmNanos() + GRACE_NANOS);
         List<String> found = isSettled || !oneResult.violations().isEmpty() ? oneResult.violations() : unsettled();
-        return Stream.of(found, workload.violations(), new WeightChecker(swarm).violations())
+        return Stream.of(found, workload.violations(), new WeightChecker(swarm).violations(), countersign())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Collects post-quantum certificates of the last result, if the plan asks for them. Returns the violations. */
+    private List<String> countersign() {
+        CountersignPlan countersigners = plan.countersign();
+        if (countersigners == null || lastQuestion == null || !isSettled) {
+            return List.of();
+        }
+        CountersignWorkload collecting = new CountersignWorkload(swarm, countersigners);
+        List<String> violations = collecting.play(lastQuestion);
+        countersigned = collecting.certificates();
+        return violations;
     }
 
     private void found() {
@@ -143,6 +156,7 @@ public final class DecisionsRun {
                 workload.refused(),
                 oneResult.results(),
                 oneResult.blocks(),
+                countersigned,
                 new WeightChecker(swarm).shares(),
                 rounds,
                 (time.nowNanos() - startNanos) / (double) SECOND,

@@ -101,6 +101,11 @@ final class DecisionsSwarm {
     private Extension extension(AgentContext local, int index, SimulatedDisk disk) {
         Decisions decisions = new Decisions(
                 local, plan.settings(), signatures.of(index), signatures::verify, IdealSignatures.key(AUTHORITY), disk);
+        CountersignPlan countersign = plan.countersign();
+        if (countersign != null && !countersign.silent().contains(index)) {
+            decisions.countersigningWith(
+                    signatures.countersigner(index, countersign.forging().contains(index)));
+        }
         HierarchySettings tree = plan.tree();
         return tree == null
                 ? new FlatSwarm(local, FormationSettings.lan(), decisions)

@@ -104,6 +104,7 @@ public record VotingPlan(
                 List.of(QuestionBatch.accepted(0, 0, 0)),
                 faults,
                 Set.of(),
+                null,
                 seed);
     }
 

@@ -42,6 +42,11 @@ public record DecisionsReport(List<DecisionsResult> results, LongFunction<String
                 sum(DecisionsResult::refused),
                 sum(DecisionsResult::results),
                 sum(DecisionsResult::blocks));
+        if (first.plan().countersign() != null) {
+            out.printf(
+                    "post-quantum %,d agents got a certificate that a quorum countersigned%n",
+                    sum(DecisionsResult::countersigned));
+        }
         if (failed.isEmpty()) {
             out.println("invariants   held: one result for each question, no question left open");
         } else {

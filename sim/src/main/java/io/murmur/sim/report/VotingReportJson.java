@@ -73,6 +73,9 @@ public record VotingReportJson(
         if (!result.weights().isEmpty()) {
             node.putPOJO("weights", result.weights());
         }
+        if (result.plan().countersign() != null) {
+            node.put("countersigned", result.countersigned());
+        }
         node.put("questions", result.questions()).put("refused", result.refused());
         return node.put("results", result.results()).put("blocks", result.blocks());
     }

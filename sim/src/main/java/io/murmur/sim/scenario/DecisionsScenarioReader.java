@@ -5,6 +5,7 @@ import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.chain.DecisionSettings;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.factor.FactorRule;
+import io.murmur.sim.decide.CountersignPlan;
 import io.murmur.sim.decide.DecisionsFault;
 import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.QuestionBatch;
@@ -35,10 +36,11 @@ public final class DecisionsScenarioReader {
             "former-voters",
             "clocks-ahead",
             "weight-factors",
+            "post-quantum",
             "flood",
             "forgotten-result");
 
-    private static final List<String> OWN_KEYS = List.of("questions", "faults", "troubles", "observers");
+    private static final List<String> OWN_KEYS = List.of("questions", "faults", "troubles", "observers", "countersign");
     private static final List<String> KINDS =
             List.of("crash", "restore", "partition", "loss", "clock", "replace", "fork");
     private static final Duration LONGEST = Duration.ofDays(7);
@@ -98,10 +100,11 @@ public final class DecisionsScenarioReader {
                 root.sections("questions").stream().flatMap(reader::questions).toList();
         List<DecisionsFault> faults =
                 root.sections("faults").stream().map(reader::fault).toList();
+        CountersignPlan countersign = root.has("countersign") ? reader.countersign(root.section("countersign")) : null;
         long seed = root.whole("seed", 1, Long.MIN_VALUE, Long.MAX_VALUE);
         root.end();
         requireReplacedForks(faults);
-        return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, seed);
+        return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, countersign, seed);
     }
 
     private static DecisionSettings retention(Section root, DecisionSettings usual) {
@@ -143,6 +146,12 @@ public final class DecisionsScenarioReader {
         section.end();
         return authors.stream()
                 .map(author -> new QuestionBatch(author, at, count, every, until, answers, answerAfter, cancelAfter));
+    }
+
+    private CountersignPlan countersign(Section section) {
+        CountersignPlan plan = new CountersignPlan(agents(section, "silent"), agents(section, "forge"));
+        section.end();
+        return plan;
     }
 
     private DecisionsFault fault(Section section) {
