@@ -16,7 +16,9 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -127,6 +129,26 @@ class CensusLiarsScenarioTest {
         flat.swarm.run(Swarm.SECOND);
 
         assertEquals(List.of(3L, 0L, 0L), flat.view(ASKER, id).result().weights());
+    }
+
+    @Test
+    void aCollectorOfTheLowestRankLosesItsPriorityByFloodingOrForging() {
+        List<Long> ranked = LongStream.rangeClosed(1, 100)
+                .boxed()
+                .sorted(Comparator.comparingDouble(agent -> Cohort.rank(Hash.ZERO, agent)))
+                .toList();
+        Sum sum = new Sum(Hash.ZERO, 1, Places.NONE, FORGED);
+        SumQueue queue = new SumQueue(Hash.ZERO, 1_000_000);
+        queue.onForged(ranked.get(0));
+        queue.add(sum, ranked.get(0), Swarm.address(0));
+        range(0, 1_000).forEach(_ -> queue.add(sum, ranked.get(1), Swarm.address(1)));
+
+        queue.add(sum, ranked.get(10), Swarm.address(10));
+
+        List<Long> served =
+                range(0, 16).mapToObj(_ -> queue.removeFirst().collector()).toList();
+        assertTrue(served.contains(ranked.get(10)));
+        assertFalse(served.contains(ranked.get(0)));
     }
 
     @Test
