@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -179,6 +181,22 @@ class SummaryProperties {
         SHAPES.forEach(shape -> Shape.parse(shape.toString()).write(to));
         assertArrayEquals(new byte[] {0, 0, 1, 32, 2, 0, 3, 0, 4, 0}, to.toArray());
         assertEquals(SHAPES, new RecordReader(to.toBytes()).list(SHAPES.size(), Shape::read));
+    }
+
+    /** Agents of different releases merge these bytes, so neither our code nor an upgrade of hash4j may change them. */
+    @Example
+    void summariesKeepTheirEncoding() {
+        long[] numbers = LongStream.range(-100, 900).map(i -> i * i * i).toArray();
+        assertEquals(
+                "36:9f87230c9725 548:9db35270482a 722:7d8b21665b21 805:527115ba8a59 805:8dad25ab1baf",
+                SHAPES.stream()
+                        .map(shape -> encode(Summary.of(shape, samples(shape, numbers))))
+                        .map(bytes -> bytes.length + ":"
+                                + new Hasher()
+                                        .value(bytes, 0, bytes.length)
+                                        .hex()
+                                        .substring(0, 12))
+                        .collect(Collectors.joining(" ")));
     }
 
     /** Returns numbers of both signs, whose magnitudes are spread evenly over some doublings. */
