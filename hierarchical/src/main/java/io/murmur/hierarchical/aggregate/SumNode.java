@@ -57,7 +57,7 @@ public record SumNode(Hash hash, Tally tally) {
 
     /** Hashes a record whose first byte is a tag, which keeps nodes, summaries and statements apart. */
     static Hash hash(RecordWriter tagged, Hasher hasher) {
-        return hasher.hash(Domain.ORDER, tagged.toArray(), 0, tagged.length());
+        return hasher.hash(Domain.AGGREGATE, tagged.toArray(), 0, tagged.length());
     }
 
     void write(RecordWriter to) {

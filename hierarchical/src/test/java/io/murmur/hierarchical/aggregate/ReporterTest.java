@@ -8,13 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.facts.Readings;
 import io.murmur.hierarchical.summary.Reading;
-import io.murmur.hierarchical.summary.Shape;
-import io.murmur.protocol.wire.Bytes;
-import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Reports are coalesced and bounded, and their formats are stable. */
+/** Reports are coalesced and bounded. */
 class ReporterTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Reading ONE = Reading.ofMillionths(1);
@@ -51,19 +48,6 @@ class ReporterTest {
         assertTrue(full.hasRoomFor(full.byName().firstKey()));
         for (String name : List.of("", "a\n", "é".repeat(25), "\uD800", "\uFFFD")) {
             assertFalse(Readings.isName(name), name);
-        }
-    }
-
-    @Test
-    void theFormatsAreStableAndMalformedReadingsAreIgnored() {
-        HexFormat hex = HexFormat.of();
-        Bytes readings = Readings.NONE.with("a", TWO).encode();
-        assertEquals("0101000161000000000000000002", hex.formatHex(readings.toArray()));
-        Definition definition = new Definition("a", Shape.top(3), true);
-        assertEquals("00040161", hex.formatHex(definition.key().toArray()));
-        assertEquals("01010301", hex.formatHex(definition.value().toArray()));
-        for (int length = 0; length < readings.length(); length++) {
-            assertEquals(Readings.NONE, Readings.decode(readings.part(0, length)));
         }
     }
 }

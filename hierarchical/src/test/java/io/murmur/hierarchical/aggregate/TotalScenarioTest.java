@@ -20,6 +20,8 @@ import io.murmur.hierarchical.summary.Summary;
 import io.murmur.hierarchical.summary.Tally;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Seals;
 import io.murmur.protocol.testing.Swarm;
@@ -156,7 +158,13 @@ class TotalScenarioTest {
 
     @Test
     void aReadingEndsWithItsAgentAndTextIsNotANumber() {
-        agents.swarm.crash(tree.leading(0).getLast());
+        int victim = tree.leading(0).getLast();
+        int leader = tree.leader(victim, 0);
+        Agent mate = agents.swarm.agent(leader);
+        agents.swarm.crash(victim);
+        assertTrue(agents.swarm.until(() -> Swarm.status(mate, victim) == Status.DEAD, 20 * Swarm.SECOND));
+        Total group = Total.of(PLAIN, mate.roster(), tree.hierarchy(leader).facts(), 0);
+        assertEquals(mate.roster().live(), group.summary().tally().count());
         agents.swarm.run(20 * Swarm.SECOND);
         int asker = tree.leading(0).getFirst();
         assertEquals(

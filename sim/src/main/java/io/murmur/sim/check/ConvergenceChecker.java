@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.hierarchical.aggregate.AggregateKey;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
@@ -7,16 +8,20 @@ import io.murmur.protocol.state.Version;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAccumulator;
 
 /**
  * Invariant 4: without a partition, all live agents converge on one root within a bounded number of rounds after the
- * last write. Collecting tombstones raises the watermark and so changes the root, which restarts the count.
+ * last write. Collecting tombstones raises the watermark and so changes the root, which restarts the count. So
+ * does a result that the leader of the swarm publishes for an aggregate.
  */
 public final class ConvergenceChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
     private long watermark = Version.NEVER;
     private long raisedRound;
+    private long resultVersion = Version.NEVER;
+    private long resultRound = Integer.MIN_VALUE;
 
     public ConvergenceChecker(int roundsMax) {
         this.roundsMax = roundsMax;
@@ -36,16 +41,37 @@ public final class ConvergenceChecker implements Checker {
         }
         long calm =
                 Math.min(view.calmRounds(), watermark == Version.NEVER ? Long.MAX_VALUE : view.round() - raisedRound);
-        if (calm <= roundsMax) {
+        if (calm <= roundsMax || view.round() - resultRound <= roundsMax) {
             return;
         }
         int disagreeing = disagreeing(view);
-        if (disagreeing > 0) {
+        long newest = disagreeing == 0 ? resultVersion : newestResult(view);
+        if (newest > resultVersion) {
+            resultVersion = newest;
+            resultRound = view.round();
+        } else if (disagreeing > 0) {
             findings.add(
                     view.round(),
                     disagreeing + " live agents still hold another root than the first, " + calm
                             + " calm rounds on; the bound is " + roundsMax);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // neighbours share one state
+    private static long newestResult(ObservedSwarm view) {
+        LongAccumulator newest = new LongAccumulator(Math::max, Version.NEVER);
+        State last = null;
+        for (int agent = 0; agent < view.capacity(); agent++) {
+            State state = view.running(agent) ? view.state(agent) : null;
+            if (state != null && state != last) {
+                last = state;
+                state.forEach(
+                        Scope.SWARM,
+                        entry -> newest.accumulate(
+                                AggregateKey.RESULT.nameIn(entry) == null ? Version.NEVER : entry.version()));
+            }
+        }
+        return newest.get();
     }
 
     private static long highest(ObservedSwarm view) {

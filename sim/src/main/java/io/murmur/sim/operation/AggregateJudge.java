@@ -52,17 +52,14 @@ final class AggregateJudge {
         long sum = LongStream.of(sorted).sum();
         boolean exact = tally.count() == sorted.length && tally.sum().equals(BigInteger.valueOf(sum));
         to.count("values", tally.count(), truth.count(asked, _ -> true));
-        to.compare(
-                exact,
-                exact || isPossible(tally.sum(), number, asked, to.isWhole()),
-                "the sum is " + Reading.decimal(sum));
+        to.compare(exact, exact || isPossible(tally.sum(), number, asked, to), "the sum is " + Reading.decimal(sum));
         return String.format(Locale.ROOT, "%,d values with the sum %s", tally.count(), Reading.decimal(tally.sum()))
                 + (exact && sorted.length > 0 ? sketch(summary, sorted, to) : "")
                 + proof(query, total, asked, to);
     }
 
     /** Returns whether a sum lies within the bounds that recent changes and missing agents leave. */
-    private boolean isPossible(BigInteger sum, int number, long asked, boolean whole) {
+    private boolean isPossible(BigInteger sum, int number, long asked, Judgement of) {
         long least = 0;
         long most = 0;
         for (int agent = 0; agent < truth.capacity(); agent++) {
@@ -70,14 +67,16 @@ final class AggregateJudge {
                 LongSummaryStatistics possible =
                         values.outdated(agent, number, truth, asked).summaryStatistics();
                 possible.accept(values.latest(agent, number));
-                if (!whole || !truth.isCertain(agent, asked)) {
+                if (!of.isWhole() || !truth.isCertain(agent, asked)) {
                     possible.accept(0);
                 }
                 least += possible.getMin();
                 most += possible.getMax();
             }
         }
-        return sum.compareTo(BigInteger.valueOf(least)) >= 0 && sum.compareTo(BigInteger.valueOf(most)) <= 0;
+        int times = of.allowsRepeats() ? 2 : 1;
+        return sum.compareTo(BigInteger.valueOf(times * least)) >= 0
+                && sum.compareTo(BigInteger.valueOf(times * most)) <= 0;
     }
 
     /** Checks the other figures of a summary whose count and sum are exact. */

@@ -11,16 +11,26 @@ final class Judgement {
     private final boolean whole;
     private final List<String> faults = new ArrayList<>();
     private boolean differs;
+    private boolean repeats;
 
     /** Takes whether the answer is called whole. */
     Judgement(boolean whole) {
         this.whole = whole;
     }
 
+    /** Allows the answer to count agents twice, as the halves of a splitting group may both list them. */
+    void allowRepeats() {
+        repeats = true;
+    }
+
+    boolean allowsRepeats() {
+        return repeats;
+    }
+
     /** Compares a count. Even a partial answer must not count too many. */
     void count(String what, int answered, Truth.Range truth) {
         differs |= answered != truth.exact();
-        if (answered > truth.most() || (whole && answered < truth.least())) {
+        if (answered > (repeats ? 2L : 1L) * truth.most() || (whole && answered < truth.least())) {
             fault(answered + " " + what + " instead of " + truth.exact());
         }
     }

@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.aggregate.AggregateKey;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.SendBudget;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
@@ -209,6 +214,21 @@ class CheckersTest {
         swarm.calm = 100;
         swarm.round = 100;
         swarm.states[0] = swarm.state().collect(Version.of(6, 0));
+        assertEquals(List.of(), check(checker));
+        swarm.round = 110;
+        assertEquals(List.of(), check(checker));
+        swarm.round = 111;
+        assertFalse(check(checker).isEmpty());
+    }
+
+    @Test
+    void aPublishedResultRestartsTheConvergenceBound() {
+        Checker checker = new ConvergenceChecker(10);
+        swarm.calm = 100;
+        swarm.round = 100;
+        byte[] key = AggregateKey.RESULT.of("disk").toArray();
+        swarm.states[0] =
+                swarm.state(Entry.put(new Origin(Version.of(6, 0), 1, Scope.SWARM), key, new byte[1], new Hasher()));
         assertEquals(List.of(), check(checker));
         swarm.round = 110;
         assertEquals(List.of(), check(checker));

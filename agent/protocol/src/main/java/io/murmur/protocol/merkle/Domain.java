@@ -73,6 +73,8 @@ public enum Domain {
     CENSUS_BALLOT("murmur 2026 v1 census ballot"),
     /** The places that the asker of a census has counted. */
     CENSUS_RECEIPT("murmur 2026 v1 census receipt"),
+    /** A step of an aggregate: its summary, a node above its inputs, or what its signer signs. */
+    AGGREGATE("murmur 2026 v1 aggregate"),
     /** The TLS key of an agent of the ledger. */
     LEDGER_KEY("murmur 2026 v1 ledger key");
 

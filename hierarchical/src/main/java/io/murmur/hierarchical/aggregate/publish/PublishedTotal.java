@@ -12,6 +12,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PublishedTotal(Definition definition, long gatheredMillis, Coverage coverage, Total total) {
     /** The leader rewrites an unchanged result this often, so that readers can tell it from an abandoned one. */
-    static final long HEARTBEAT_MILLIS = 30_000;
+    private static final long HEARTBEAT_MILLIS = 30_000;
 
     /** A result has expired once it is this old. */
     public static final long AGE_MILLIS_MAX = 2 * HEARTBEAT_MILLIS;
@@ -60,6 +61,28 @@ public record PublishedTotal(Definition definition, long gatheredMillis, Coverag
         coverage.write(to);
         total.write(to);
         return to.toBytes();
+    }
+
+    /**
+     * Returns whether a leader should write this result over a stored one. Trees that have not united yet share their
+     * entries, so the smaller ones yield rather than overwrite each other's results.
+     *
+     * @param leadsSinceMillis since when it leads; another signer's result from before that is its predecessor's
+     */
+    boolean replaces(PublishedTotal stored, long leadsSinceMillis) {
+        boolean yields = stored.signer() != signer()
+                && stored.gatheredMillis >= leadsSinceMillis
+                && coverage.partial()
+                && stored.coverage.partial()
+                && stored.coverage.agents() >= coverage.agents();
+        return !yields
+                && (stored.ageMillis(gatheredMillis) >= HEARTBEAT_MILLIS
+                        || !stored.coverage.equals(coverage)
+                        || !stored.total.summary().equals(total.summary()));
+    }
+
+    private long signer() {
+        return Objects.requireNonNull(total.step()).signer();
     }
 
     /** Returns the time since the gather. The leader may since have confirmed the figures without writing them. */

@@ -27,6 +27,7 @@ public final class TotalPublisher {
     private static final long GATHER_NUMBER = 0;
 
     private final AgentContext local;
+    private final long leadsSinceMillis;
     private final Definitions definitions = new Definitions();
     /** The latest gather of each aggregate, oldest first. */
     private final List<Round> rounds = new ArrayList<>(0);
@@ -46,6 +47,7 @@ public final class TotalPublisher {
 
     public TotalPublisher(AgentContext local) {
         this.local = local;
+        this.leadsSinceMillis = local.nowMillis();
     }
 
     /** Runs once per report interval. Starts at most one gather and deletes at most one result, to spread the load. */
@@ -91,12 +93,9 @@ public final class TotalPublisher {
         long nowMillis = local.nowMillis();
         PublishedTotal last = PublishedTotal.find(
                 local.state(), round.definition, nowMillis, local.tools().hasher());
-        if (last == null
-                || last.ageMillis(nowMillis) >= PublishedTotal.HEARTBEAT_MILLIS
-                || !last.coverage().equals(result.coverage())
-                || !last.total().summary().equals(result.answer().summary())) {
-            long startMillis = nowMillis - (local.nowNanos() - round.startNanos) / NANOS_PER_MILLI;
-            PublishedTotal next = new PublishedTotal(round.definition, startMillis, result.coverage(), result.answer());
+        long startMillis = nowMillis - (local.nowNanos() - round.startNanos) / NANOS_PER_MILLI;
+        PublishedTotal next = new PublishedTotal(round.definition, startMillis, result.coverage(), result.answer());
+        if (last == null || next.replaces(last, leadsSinceMillis)) {
             local.write(AggregateKey.RESULT.of(round.definition.name()), next.encode());
         }
     }
