@@ -2597,6 +2597,264 @@ paths:
           description: "`not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/census/request:
+    get:
+      operationId: getCensusRequest
+      summary: "Returns this agent's request for a place on the roll, for the authority."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RollRequest"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`census`: The agent is not set up for a census."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/census/watch:
+    get:
+      operationId: getCensusWatch
+      summary: "Watches the censuses that this agent knows, as server-sent events."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: censuses
+                  description: "A census opened or closed, or its counts or this agent's part changed. The first event is sent immediately."
+                  data:
+                    $ref: "#/components/schemas/Censuses"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/censuses:
+    get:
+      operationId: getCensuses
+      summary: Lists the open censuses and recent results.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Censuses"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postCensuses
+      summary: "Asks every agent of this agent's roll a question, which stays open for at most 30 days."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Ask"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Census"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`census`: The agent is not set up for a census."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`questions`: Too many open questions."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/censuses/{question}:
+    get:
+      operationId: getCensusesByQuestion
+      summary: "Shows a census, and its result if it has one."
+      parameters:
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or a unique prefix of it."
+          schema:
+            type: string
+        - name: wait
+          in: query
+          required: false
+          description: "How long to wait for the result, such as `30s`. At most `1h`."
+          schema:
+            type: string
+            default: 0s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Census"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteCensusesByQuestion
+      summary: Cancels a census that this agent asked.
+      parameters:
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or a unique prefix of it."
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Census"
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`key-owner`: The key belongs to another agent."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`closed`: The question has a result."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/censuses/{question}/answer:
+    put:
+      operationId: putCensusesByQuestionAnswer
+      summary: Answers a census on behalf of this agent. The answer is final.
+      parameters:
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or a unique prefix of it."
+          schema:
+            type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Answer"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Census"
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`not-a-voter`: The agent is not a voter."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`closed`: The question has a result. `answered`: The agent has already voted. `census`: The agent is not set up for a census."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/censuses/{question}/certificate:
+    get:
+      operationId: getCensusesByQuestionCertificate
+      summary: Returns the certificate of a census that this agent asked.
+      parameters:
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or a unique prefix of it."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Certificate"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/revocations:
     post:
       operationId: postRevocations
@@ -5328,6 +5586,79 @@ components:
           type: integer
           format: int32
           description: how many of them have a post-quantum key in it
+    Census:
+      description: "A question to every agent of a roll. Other agents than the asker have counts only once it has closed, and they have only the asker's word for the result: the proof is the certificate."
+      type: object
+      required:
+        - id
+        - status
+        - explanation
+        - text
+        - choices
+        - missing
+        - roll
+        - mayAnswer
+        - counted
+        - endMillis
+        - author
+      properties:
+        id:
+          type: string
+          description: the hash of the question in 64 hexadecimal digits
+        status:
+          type: string
+          description: "`open`, `decided`, `no-quorum` or `cancelled`"
+        explanation:
+          type: string
+          description: "the status in a sentence, such as why there is no certificate"
+        text:
+          type: string
+          description: the human-readable question
+        choices:
+          type: array
+          items:
+            $ref: "#/components/schemas/Choice"
+          description: "the choices in the order of their numbers, each with the weight that the asker has counted"
+        choice:
+          type: string
+          description: the winning choice; present only if the status is `decided`
+        missing:
+          type: integer
+          format: int64
+          description: the weight that the asker has not counted
+        roll:
+          $ref: "#/components/schemas/Roll"
+          description: the roll that the question names
+        mayAnswer:
+          type: boolean
+          description: "whether the census is open, this agent has its place on the roll, and it has not answered"
+        answer:
+          type: string
+          description: this agent's answer; absent if it has not answered
+        counted:
+          type: boolean
+          description: whether this agent has the asker's receipt for its answer
+        endMillis:
+          type: integer
+          format: int64
+          description: "the deadline for answers, in milliseconds since the Unix epoch"
+        author:
+          type: string
+          description: "the id of the agent that asks, counts and keeps the certificate"
+    Censuses:
+      description: The censuses that this agent knows.
+      type: object
+      required:
+        - censuses
+      properties:
+        roll:
+          $ref: "#/components/schemas/Roll"
+          description: the roll with which this agent asks; absent if it has loaded none
+        censuses:
+          type: array
+          items:
+            $ref: "#/components/schemas/Census"
+          description: "the open censuses and the latest closed ones, newest first"
     Certificate:
       description: Everything that a third party needs to verify a result.
       type: object
@@ -7054,6 +7385,39 @@ components:
           items:
             $ref: "#/components/schemas/Revocation"
           description: ordered by agent id
+    Roll:
+      description: A list of agents that the authority has signed.
+      type: object
+      required:
+        - root
+        - agents
+        - weight
+        - quorum
+      properties:
+        root:
+          type: string
+          description: its Merkle root in 64 hexadecimal digits
+        agents:
+          type: integer
+          format: int32
+          description: the number of its agents
+        weight:
+          type: integer
+          format: int64
+          description: their total weight
+        quorum:
+          type: integer
+          format: int64
+          description: the minimum weight that decides
+    RollRequest:
+      description: This agent's request for a place on a roll.
+      type: object
+      required:
+        - request
+      properties:
+        request:
+          type: string
+          description: the text that `murmur ca roll` reads
     Score:
       description: An agent's score for one criterion.
       type: object

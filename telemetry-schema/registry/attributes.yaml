@@ -48,6 +48,7 @@ attributes:
         - {id: keyring, value: keyring, brief: The agent cannot apply the swarm's last change of keys. Reported only while that lasts., stability: development}
         - {id: enrolment, value: enrolment, brief: "The agent cannot obtain or renew its passport, or its delegation is invalid or expires soon. Reported only while that lasts.", stability: development}
         - {id: tree, value: tree, brief: "The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts.", stability: development}
+        - {id: census, value: census, brief: "The roll is invalid, or the library for ballots does not load. Reported only while that lasts.", stability: development}
         - {id: admission, value: admission, brief: "The agent is not admitted, or has no capacity for revocations. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
@@ -174,6 +175,23 @@ attributes:
       members:
         - {id: applied, value: applied, brief: "The change was applied, or the value already included it.", stability: development}
         - {id: refused, value: refused, brief: "The change was refused: a wrong kind, a limit, or an agent that accepts no writes.", stability: development}
+  - key: murmur.census.outcome
+    stability: development
+    brief: How a census closed.
+    type:
+      members:
+        - {id: decided, value: decided, brief: A choice has more than two thirds of the roll's weight., stability: development}
+        - {id: split, value: split, brief: No choice can reach a quorum any more., stability: development}
+        - {id: expired, value: expired, brief: The deadline passed without a quorum., stability: development}
+        - {id: cancelled, value: cancelled, brief: The asker cancelled the census., stability: development}
+  - key: murmur.census.rejection
+    stability: development
+    brief: Why a message or an entry of a census was rejected.
+    type:
+      members:
+        - {id: malformed, value: malformed, brief: It cannot be decoded or breaks a rule., stability: development}
+        - {id: signature, value: signature, brief: A signature is invalid., stability: development}
+        - {id: limit, value: limit, brief: Too many censuses are open or too many ballots are waiting., stability: development}
   - key: murmur.dns.outcome
     stability: development
     brief: The outcome of a DNS query.

@@ -796,6 +796,28 @@ metrics:
         requirement_level: required
       - ref: murmur.merging.outcome
         requirement_level: required
+  - name: murmur.census.results
+    stability: development
+    requirement_level: recommended
+    brief: Number of censuses that closed while the agent followed them.
+    instrument: counter
+    unit: "{census}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.census.outcome
+        requirement_level: required
+  - name: murmur.census.rejections
+    stability: development
+    requirement_level: recommended
+    brief: Number of messages and entries of censuses that the agent rejected.
+    instrument: counter
+    unit: "{message}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.census.rejection
+        requirement_level: required
   - name: murmur.dns.answers
     stability: development
     requirement_level: recommended

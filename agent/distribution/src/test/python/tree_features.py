@@ -228,6 +228,27 @@ def decisions(swarm: Swarm) -> None:
     assert "accept" in run(swarm.launcher, "verify", Path("v2.certificate"), "--authority", "authority.pub")
 
 
+def census(swarm: Swarm) -> None:
+    asker = swarm[1]
+    requests = "\n".join(agent.murmur("census", "request") for agent in swarm.agents)
+    run(swarm.launcher, "ca", "roll", "-", stdin=requests)
+    config = json.loads(asker.config_file.read_text())
+    config["security"]["roll"] = "swarm.roll"
+    asker.config_file.write_text(json.dumps(config))
+    swarm.restart(asker)
+    swarm.settle()
+    question = json.loads(asker.murmur("propose", "--census", "roll out v3", "--until", "10m", "--json"))["id"]
+    swarm.everywhere(lambda agent: agent.get(f"censuses/{question}")["mayAnswer"], True)
+    for agent in swarm.agents[: 2 * len(swarm.agents) // 3 + 1]:
+        agent.murmur("vote", question, "accept")
+    asker.murmur("decisions", question, "--wait", "30s", "--out", "v3.certificate")
+    verify = "verify", "v3.certificate", "--authority", "authority.pub", "--roll", "swarm.roll"
+    assert "accept" in run(swarm.launcher, *verify)
+    text = Path("v3.certificate").read_text()
+    Path("v3.certificate").write_text(text.replace("-----\nA", "-----\nB", 1))
+    run(swarm.launcher, *verify, code=1)
+
+
 def ledger(swarm: Swarm) -> None:
     near, far = ends(swarm)
     until(lambda: near.call("PUT", "ledger/colour", "red"), 30)
@@ -257,5 +278,5 @@ FEATURES = (
     *(prometheus_targets, prometheus_metrics, events_by_tag_and_their_handlers, queries_and_their_handlers, choose),
     *(entries_and_watches, ttl, large_values, batch, copies, keys_with_writers, convergence, proofs),
     *(count, count_by_key_during_writes, list_of_keys, change_of_key, reload, input_of_patterns, data_of_the_page),
-    *(decisions, ledger, locks, one_leader_of_the_swarm, doctor_and_health),
+    *(decisions, census, ledger, locks, one_leader_of_the_swarm, doctor_and_health),
 )

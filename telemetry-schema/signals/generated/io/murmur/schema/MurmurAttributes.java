@@ -83,6 +83,12 @@ public final class MurmurAttributes {
     /** An operation on an aggregate, or on the agent's own value for it. */
     public static final AttributeKey<String> AGGREGATE_OPERATION = AttributeKey.stringKey("murmur.aggregate.operation");
 
+    /** How a census closed. */
+    public static final AttributeKey<String> CENSUS_OUTCOME = AttributeKey.stringKey("murmur.census.outcome");
+
+    /** Why a message or an entry of a census was rejected. */
+    public static final AttributeKey<String> CENSUS_REJECTION = AttributeKey.stringKey("murmur.census.rejection");
+
     /** What changed in an agent or in its view of the swarm. */
     public static final AttributeKey<String> CHANGE_TYPE = AttributeKey.stringKey("murmur.change.type");
 
@@ -493,6 +499,8 @@ public final class MurmurAttributes {
         ENROLMENT("enrolment"),
         /** The agent is in no group, or cannot reach the leader of the swarm. Reported only while that lasts. */
         TREE("tree"),
+        /** The roll is invalid, or the library for ballots does not load. Reported only while that lasts. */
+        CENSUS("census"),
         /** The agent is not admitted, or has no capacity for revocations. Reported only while that lasts. */
         ADMISSION("admission");
 
@@ -526,6 +534,50 @@ public final class MurmurAttributes {
         private final String value;
 
         AggregateOperation(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** How a census closed. */
+    public enum CensusOutcome {
+        /** A choice has more than two thirds of the roll's weight. */
+        DECIDED("decided"),
+        /** No choice can reach a quorum any more. */
+        SPLIT("split"),
+        /** The deadline passed without a quorum. */
+        EXPIRED("expired"),
+        /** The asker cancelled the census. */
+        CANCELLED("cancelled");
+
+        private final String value;
+
+        CensusOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** Why a message or an entry of a census was rejected. */
+    public enum CensusRejection {
+        /** It cannot be decoded or breaks a rule. */
+        MALFORMED("malformed"),
+        /** A signature is invalid. */
+        SIGNATURE("signature"),
+        /** Too many censuses are open or too many ballots are waiting. */
+        LIMIT("limit");
+
+        private final String value;
+
+        CensusRejection(String value) {
             this.value = value;
         }
 
@@ -1789,9 +1841,11 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "admission"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGGREGATE_OPERATION = new Attribute(MurmurAttributes.AGGREGATE_OPERATION, List.of("define", "delete", "report", "withdraw", "read", "prove"), Stability.DEVELOPMENT);
+        static final Attribute CENSUS_OUTCOME = new Attribute(MurmurAttributes.CENSUS_OUTCOME, List.of("decided", "split", "expired", "cancelled"), Stability.DEVELOPMENT);
+        static final Attribute CENSUS_REJECTION = new Attribute(MurmurAttributes.CENSUS_REJECTION, List.of("malformed", "signature", "limit"), Stability.DEVELOPMENT);
         static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "refusal"), Stability.DEVELOPMENT);
         static final Attribute CHECK_KIND = new Attribute(MurmurAttributes.CHECK_KIND, List.of("http", "tcp", "command"), Stability.DEVELOPMENT);
         static final Attribute CLOCK_CHANGE = new Attribute(MurmurAttributes.CLOCK_CHANGE, List.of("slept", "set", "differs", "agrees"), Stability.DEVELOPMENT);

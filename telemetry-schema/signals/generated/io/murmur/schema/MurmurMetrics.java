@@ -234,6 +234,28 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGGREGATE_OPERATION, Requirement.REQUIRED)));
 
+    /** Number of messages and entries of censuses that the agent rejected. */
+    public static final Signal.Metric CENSUS_REJECTIONS = new Signal.Metric(
+            "murmur.census.rejections",
+            Instrument.COUNTER,
+            false,
+            "{message}",
+            "Number of messages and entries of censuses that the agent rejected.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CENSUS_REJECTION, Requirement.REQUIRED)));
+
+    /** Number of censuses that closed while the agent followed them. */
+    public static final Signal.Metric CENSUS_RESULTS = new Signal.Metric(
+            "murmur.census.results",
+            Instrument.COUNTER,
+            false,
+            "{census}",
+            "Number of censuses that closed while the agent followed them.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CENSUS_OUTCOME, Requirement.REQUIRED)));
+
     /** Duration of the health checks of the agent's services. */
     public static final Signal.Metric CHECK_DURATION = new Signal.Metric(
             "murmur.check.duration",
@@ -1432,6 +1454,8 @@ public final class MurmurMetrics {
             AGENT_TWINS,
             AGENT_VOTER,
             AGGREGATE_DURATION,
+            CENSUS_REJECTIONS,
+            CENSUS_RESULTS,
             CHECK_DURATION,
             CLOCK_CHANGES,
             CLOCK_DIFFERENCE,
@@ -1693,6 +1717,16 @@ public final class MurmurMetrics {
     /** Duration of the operations on aggregates that were requested at the agent. Unit: {@code s}. */
     public static DoubleHistogramBuilder aggregateDuration(Meter meter) {
         return meter.histogramBuilder(AGGREGATE_DURATION.name()).setUnit(AGGREGATE_DURATION.unit()).setDescription(AGGREGATE_DURATION.brief());
+    }
+
+    /** Number of messages and entries of censuses that the agent rejected. Unit: {@code {message}}. */
+    public static LongCounterBuilder censusRejections(Meter meter) {
+        return meter.counterBuilder(CENSUS_REJECTIONS.name()).setUnit(CENSUS_REJECTIONS.unit()).setDescription(CENSUS_REJECTIONS.brief());
+    }
+
+    /** Number of censuses that closed while the agent followed them. Unit: {@code {census}}. */
+    public static LongCounterBuilder censusResults(Meter meter) {
+        return meter.counterBuilder(CENSUS_RESULTS.name()).setUnit(CENSUS_RESULTS.unit()).setDescription(CENSUS_RESULTS.brief());
     }
 
     /** Duration of the health checks of the agent's services. Unit: {@code s}. */

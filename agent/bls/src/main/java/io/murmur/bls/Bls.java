@@ -41,6 +41,11 @@ public final class Bls {
         }
     }
 
+    /** Loads the native library, and returns whether this machine can run it. */
+    public static boolean isAvailable() {
+        return LOAD_ERROR == null;
+    }
+
     /** Returns the sum of signatures without verifying them, or null if one of them is not a point of the curve. */
     public static @Nullable Bytes add(Iterable<Bytes> signatures) {
         requireLibrary();

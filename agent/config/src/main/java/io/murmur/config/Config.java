@@ -189,6 +189,7 @@ public record Config(
      * @param joinToken the secret that the agent exchanges for a passport; empty for none
      * @param joinTokenFile a file with the join token, as an alternative to {@code joinToken}
      * @param delegation the file that lets this agent issue passports; empty for none
+     * @param roll the file with the roll of the censuses that this agent opens; empty for none
      */
     public record Security(
             @Live List<String> keys,
@@ -202,7 +203,8 @@ public record Config(
             Admission admission,
             String joinToken,
             String joinTokenFile,
-            String delegation)
+            String delegation,
+            String roll)
             implements Section {
         public Security {
             Check.that(sendersMax >= 1, "sendersMax must be at least 1");
@@ -210,6 +212,7 @@ public record Config(
             Check.that(
                     authority.isEmpty() || signatures == Signatures.ED25519,
                     "authority needs signatures: ed25519, or any member could ask and vote in another agent's name");
+            Check.that(roll.isEmpty() || !authority.isEmpty(), "roll needs authority: the key that signed it");
             Check.that(passport.isEmpty() || !authority.isEmpty(), "passport needs authority: the key that signed it");
             Check.that(
                     admission == Admission.KEY || (!authority.isEmpty() && envelopeMin == 3),
@@ -227,7 +230,7 @@ public record Config(
 
         /** Creates a section that is compatible with every release. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "", Admission.KEY, "", "", "");
+            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "", Admission.KEY, "", "", "", "");
         }
 
         /** Omits the keys and the join token, which must not appear in a log. */

@@ -3,6 +3,8 @@ package io.murmur.telemetry;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.schema.MurmurAttributes.CensusOutcome;
+import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
@@ -53,6 +55,8 @@ public final class FeatureRecorder implements FeatureSignals {
             + LockOutcome.values().length
             + 1 // both operations on a lock can fail
             + AggregateOperation.values().length * 4
+            + CensusOutcome.values().length
+            + CensusRejection.values().length
             + KeyringStep.values().length * 6;
 
     /** Ranges from a check on loopback to a long wait for a lock. */
@@ -74,6 +78,8 @@ public final class FeatureRecorder implements FeatureSignals {
             DoubleHistogram queries,
             DoubleHistogram responses,
             DoubleHistogram locks,
+            LongCounter censuses,
+            LongCounter censusRejections,
             LongCounter merges,
             DoubleHistogram aggregates,
             DoubleHistogram keys) {
@@ -84,6 +90,8 @@ public final class FeatureRecorder implements FeatureSignals {
                     seconds(MurmurMetrics.queryDuration(meter)),
                     seconds(MurmurMetrics.queryResponseDuration(meter)),
                     seconds(MurmurMetrics.lockDuration(meter)),
+                    MurmurMetrics.censusResults(meter).build(),
+                    MurmurMetrics.censusRejections(meter).build(),
                     MurmurMetrics.mergingChanges(meter).build(),
                     seconds(MurmurMetrics.aggregateDuration(meter)),
                     seconds(MurmurMetrics.keyringChangeDuration(meter)));
@@ -204,6 +212,16 @@ public final class FeatureRecorder implements FeatureSignals {
                         kind.value(),
                         MurmurAttributes.MERGING_OUTCOME,
                         outcome.value()));
+    }
+
+    @Override
+    public void censusClosed(CensusOutcome outcome) {
+        instruments.censuses.add(1, Attributes.of(MurmurAttributes.CENSUS_OUTCOME, outcome.value()));
+    }
+
+    @Override
+    public void censusRejected(CensusRejection reason) {
+        instruments.censusRejections.add(1, Attributes.of(MurmurAttributes.CENSUS_REJECTION, reason.value()));
     }
 
     /** Returns the parent under the causing entry or, without one, a new trace. Null if it is not sampled. */

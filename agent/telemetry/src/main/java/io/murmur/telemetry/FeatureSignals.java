@@ -2,6 +2,8 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.schema.MurmurAttributes.CensusOutcome;
+import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
@@ -52,6 +54,12 @@ public interface FeatureSignals {
 
     /** Records a request to change a value that merges. */
     default void merged(MergingKind kind, MergingOutcome outcome) {}
+
+    /** Counts a census that has closed. */
+    default void censusClosed(CensusOutcome outcome) {}
+
+    /** Counts a rejected message or entry of a census. */
+    default void censusRejected(CensusRejection reason) {}
 
     /**
      * How a handler's run ended.

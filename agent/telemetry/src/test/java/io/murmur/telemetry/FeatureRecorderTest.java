@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.schema.MurmurAttributes.CensusOutcome;
+import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
@@ -61,6 +63,8 @@ class FeatureRecorderTest {
             signals.locked(LockOperation.RELEASE, LockOutcome.NOT_HELD, "", NANOS);
             Stream.of(AggregateOperation.values()).forEach(operation -> signals.aggregated(operation, "", NANOS));
             signals.aggregated(AggregateOperation.READ, "partial", NANOS);
+            Stream.of(CensusOutcome.values()).forEach(signals::censusClosed);
+            Stream.of(CensusRejection.values()).forEach(signals::censusRejected);
             Stream.of(KeyringStep.values()).forEach(step -> signals.keysChanged(step, "", NANOS));
             for (MergingKind kind : MergingKind.values()) {
                 Stream.of(MergingOutcome.values()).forEach(outcome -> signals.merged(kind, outcome));

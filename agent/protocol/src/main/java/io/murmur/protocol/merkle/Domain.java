@@ -75,6 +75,12 @@ public enum Domain {
     CENSUS_RECEIPT("murmur 2026 v1 census receipt"),
     /** A step of an aggregate: its summary, a node above its inputs, or what its signer signs. */
     AGGREGATE("murmur 2026 v1 aggregate"),
+    /** An agent's request for a place on a roll, without its signature. */
+    ROLL_REQUEST("murmur 2026 v1 roll request"),
+    /** A leaf of a roll's Merkle tree: the place, then its row. */
+    ROLL_ROW("murmur 2026 v1 roll row"),
+    /** A node of a roll's Merkle tree: left hash, then right hash. */
+    ROLL_NODE("murmur 2026 v1 roll node"),
     /** The TLS key of an agent of the ledger. */
     LEDGER_KEY("murmur 2026 v1 ledger key");
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.authority;
 
+import io.murmur.hierarchical.census.proof.CensusCertificate;
 import io.murmur.hierarchical.voting.countersign.Attestation;
 import io.murmur.hierarchical.voting.countersign.Countersignature;
 import io.murmur.hierarchical.voting.countersign.Countersignatures;
@@ -159,6 +160,20 @@ public final class SwarmFile<T> {
             EquivocationProof::encode,
             EquivocationProof::read);
 
+    /** An agent's request for a place on a roll. */
+    public static final SwarmFile<RollRequest> ROLL_REQUEST = new SwarmFile<>(
+            "ROLL REQUEST",
+            "An agent's request for a place on the roll. To sign a roll: murmur ca roll FILE...",
+            RollRequest::encode,
+            (bytes, hasher) -> RollRequest.read(bytes));
+
+    /** The result of a census, with its proof. */
+    public static final SwarmFile<CensusCertificate> CENSUS = new SwarmFile<>(
+            "CENSUS CERTIFICATE",
+            "The result of a census. To check it: murmur verify FILE --authority authority.pub --roll swarm.roll",
+            CensusCertificate::encode,
+            (bytes, hasher) -> CensusCertificate.read(bytes));
+
     /** Exceeds the certificate of 160 voters whose weights have changed daily for years. */
     private static final int BYTES_MAX = 128 << 20;
 
@@ -299,7 +314,7 @@ public final class SwarmFile<T> {
     }
 
     /** The messages of these exceptions usually contain only the file name. */
-    private static String reason(IOException cause) {
+    public static String reason(IOException cause) {
         return switch (cause) {
             case AccessDeniedException _ -> ": permission denied";
             case NoSuchFileException _ -> ": no such directory";

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class SwarmFileException extends IOException {
     private final boolean damaged;
 
-    SwarmFileException(boolean damaged, String message) {
+    public SwarmFileException(boolean damaged, String message) {
         super(message);
         this.damaged = damaged;
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.bls.BlsUnavailableException;
 import io.murmur.config.ProcessText;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.admin.AgentCommand;
@@ -43,6 +44,7 @@ import io.murmur.sidecar.cli.swarm.TreeCommand;
 import io.murmur.sidecar.cli.voting.AttestationCommand;
 import io.murmur.sidecar.cli.voting.CaCommand;
 import io.murmur.sidecar.cli.voting.CancelCommand;
+import io.murmur.sidecar.cli.voting.CensusCommand;
 import io.murmur.sidecar.cli.voting.DecisionsCommand;
 import io.murmur.sidecar.cli.voting.EvidenceCommand;
 import io.murmur.sidecar.cli.voting.FoundCommand;
@@ -129,6 +131,7 @@ public final class Murmur implements Runnable {
             QuestionsCommand.class,
             DecisionsCommand.class,
             CancelCommand.class,
+            CensusCommand.class,
             FoundCommand.class,
             VotersCommand.class,
             EvidenceCommand.class,
@@ -227,6 +230,8 @@ public final class Murmur implements Runnable {
                 })
                 .setExecutionExceptionHandler((exception, _, _) -> switch (exception) {
                     case Failure failure -> failed(err, failure);
+                    case BlsUnavailableException e ->
+                        failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
                     case SwarmFileException e ->
                         failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
                     case JsonException e ->

@@ -34,6 +34,8 @@ public enum Trouble {
     AUDIT(true),
     /** The voters cannot decide. Gossip and the ledger are unaffected. */
     QUORUM(true),
+    /** The roll file is invalid, or the native library for ballots does not load. */
+    CENSUS(true),
     /** The swarm has both flat agents and a tree. */
     TOPOLOGY(true),
     /** The agent lacks a key that the swarm has distributed, or cannot save a change of keys. */

@@ -23,7 +23,10 @@ public enum ProblemKind {
             403,
             "The name is reserved",
             "A name with `writers` starts with `murmur/`, or the key belongs to a value that merges or to an aggregate."),
-    NOT_A_VOTER(403, "The agent is not a voter", "This agent is not in the voter set of the epoch."),
+    NOT_A_VOTER(
+            403,
+            "The agent is not a voter",
+            "This agent is not in the voter set of the epoch, or not on the roll of the census."),
     FORGED(403, "The authority did not sign this", "The signature was not made by `security.authority`."),
     REACH(403, "Health check not allowed", "The service's check would run a program or contact another machine."),
     ORIGIN(
@@ -51,6 +54,10 @@ public enum ProblemKind {
     FOUNDED(409, "A different voter set exists", "The epoch does not follow the agent's current epoch."),
     CLOSED(409, "The question has a result", "It accepts no more votes and cannot be cancelled."),
     ANSWERED(409, "The agent has already voted", "An agent votes once on each question."),
+    CENSUS(
+            409,
+            "The agent is not set up for a census",
+            "It lacks a valid `security.roll`, a `store.dataDir`, or the native library for BLS."),
     CONFIGURATION(
             409,
             "Invalid configuration",

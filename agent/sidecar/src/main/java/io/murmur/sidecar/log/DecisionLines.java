@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Logs questions, their results and changes to the voter set. */
-final class DecisionLines {
+public final class DecisionLines {
     private static final Logger LOG = System.getLogger(DecisionLines.class.getName());
 
     /** The length of an id prefix that commands accept. */
-    private static final int ID_SHOWN = 12;
+    public static final int ID_SHOWN = 12;
 
     private static final int TEXT_SHOWN_MAX = 60;
 
@@ -99,7 +99,8 @@ final class DecisionLines {
                 .orElse(view.closed().get(question));
     }
 
-    private static String line(String text) {
+    /** Shortens another member's text to a part of one line. */
+    public static String line(String text) {
         String line = INVISIBLE.matcher(text).replaceAll(" ");
         return line.length() <= TEXT_SHOWN_MAX ? line : line.substring(0, TEXT_SHOWN_MAX - 1) + "…";
     }

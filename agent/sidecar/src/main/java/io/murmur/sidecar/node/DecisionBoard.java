@@ -1,10 +1,14 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.hierarchical.agent.Decider;
+import io.murmur.hierarchical.census.Censuses;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.sidecar.roll.CensusBoard;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionBoard {
     private volatile DecisionView view = DecisionView.NONE;
 
+    private final CensusBoard censuses = new CensusBoard();
+
     // confined to the event loop
     private @Nullable Decisions published;
     private long version;
@@ -24,9 +30,31 @@ public final class DecisionBoard {
         return agent.extension() instanceof Decider decider ? decider.decisions() : null;
     }
 
+    /** Returns an agent's censuses, or null if it takes part in none. */
+    static @Nullable Censuses censusesOf(Agent agent) {
+        return agent.extension() instanceof Decider decider ? decider.censuses() : null;
+    }
+
+    public CensusBoard censuses() {
+        return censuses;
+    }
+
+    /** Runs a command on an agent's censuses. A silent agent's duplicate may vote differently, so that fails. */
+    static <T> T apply(Agent agent, long nowNanos, BiFunction<Censuses, Long, T> command) {
+        Censuses running = censusesOf(agent);
+        if (running == null || agent.lifecycle() == Lifecycle.SILENT) {
+            throw NettyHost.notRunning();
+        }
+        return command.apply(running, nowNanos);
+    }
+
     /** Publishes a new view if anything has changed. Runs on the event loop. */
     @SuppressWarnings("ReferenceEquality") // a restarted agent has a new instance, whose version starts over
     void refresh(Agent agent) {
+        Censuses running = censusesOf(agent);
+        if (running != null) {
+            censuses.refresh(running);
+        }
         Decisions decisions = of(agent);
         if (decisions == null || (decisions == published && decisions.version() == version)) {
             return;

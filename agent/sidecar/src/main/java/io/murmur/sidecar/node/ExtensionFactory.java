@@ -1,8 +1,10 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
+import io.murmur.hierarchical.agent.Decider;
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.census.CensusHost;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.voting.Decisions;
@@ -11,6 +13,8 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.roll.AgentCensusHost;
+import io.murmur.sidecar.roll.CensusBoard;
 import io.murmur.sidecar.security.PostQuantumKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.Store;
@@ -27,15 +31,27 @@ final class ExtensionFactory {
         this.authority = authority;
     }
 
-    static Extension.Factory of(Config config, Store store) {
+    static Extension.Factory of(Config config, Store store, DecisionBoard board) {
         String authority = config.security().authority();
-        ExtensionFactory deciding =
-                authority.isEmpty() ? null : new ExtensionFactory(store, AuthorityKey.read(authority));
-        if (config.hierarchical()) {
-            return local -> groups(config, store, local, deciding == null ? null : deciding.decisions(local));
+        if (authority.isEmpty()) {
+            return local -> extension(config, store, local, null);
         }
-        return local -> new FlatSwarm(
-                local, config.hierarchy().formation(), deciding == null ? null : deciding.decisions(local));
+        ExtensionFactory deciding = new ExtensionFactory(store, AuthorityKey.read(authority));
+        return local -> {
+            Extension extension = extension(config, store, local, deciding.decisions(local));
+            ((Decider) extension).enableCensuses(deciding.censusHost(board.censuses()));
+            return extension;
+        };
+    }
+
+    private static Extension extension(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {
+        return config.hierarchical()
+                ? groups(config, store, local, decisions)
+                : new FlatSwarm(local, config.hierarchy().formation(), decisions);
+    }
+
+    private CensusHost censusHost(CensusBoard board) {
+        return new AgentCensusHost(store.owner(), authority, signatures, store.decisions(), board);
     }
 
     private static Extension groups(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {

@@ -2,6 +2,7 @@ package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.census.Censuses;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.protocol.agent.Agent;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
@@ -108,7 +110,8 @@ public final class Node implements AutoCloseable {
             AdvertisedAddress address = AdvertisedAddress.of(
                             config.agent().advertise(), host.bound(), first.addresses(), Links.now())
                     .log();
-            AgentStart start = new AgentStart(config, store, host, ExtensionFactory.of(config, store));
+            AgentStart start =
+                    new AgentStart(config, store, host, ExtensionFactory.of(config, store, host.decisions()));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
             store.saveIncarnation(self.incarnation());
             Node node = new Node(config, loop, store, host, start, self, own, troubles);
@@ -392,6 +395,11 @@ public final class Node implements AutoCloseable {
         return durability.withRetry(
                 () -> decide((decisions, now) -> decisions.vote(now, question, choice)),
                 outcome -> outcome == VoteOutcome.NOT_SAVED);
+    }
+
+    /** Runs a command on the agent's censuses, and again after a sync if its result says that the disk was slow. */
+    public <T> CompletableFuture<T> census(BiFunction<Censuses, Long, T> command, Predicate<T> isLate) {
+        return durability.withRetry(() -> execute((agent, now) -> DecisionBoard.apply(agent, now, command)), isLate);
     }
 
     /** Leaves the swarm. Completes when the other members have been notified. */

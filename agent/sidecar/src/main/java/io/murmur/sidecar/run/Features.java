@@ -13,6 +13,9 @@ import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.admission.RevocationEntries;
 import io.murmur.sidecar.aggregate.AggregateRoutes;
 import io.murmur.sidecar.aggregate.ReportRoutes;
+import io.murmur.sidecar.census.CensusLog;
+import io.murmur.sidecar.census.CensusQuestions;
+import io.murmur.sidecar.census.CensusRoutes;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.enrol.Enrolment;
 import io.murmur.sidecar.enrol.IssuerDirectory;
@@ -78,6 +81,7 @@ final class Features {
     private final Catalogue catalogue = new Catalogue();
     private final RemoteAgents remoteAgents = new RemoteAgents();
     private final Handlers handlers = new Handlers();
+    private final CensusLog censusLog = new CensusLog();
     private final Feed feed;
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
@@ -108,6 +112,7 @@ final class Features {
     List<Observer> observers() {
         List<Observer> observers = new ArrayList<>(List.of(
                 feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
+        observers.add(censusLog);
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -147,6 +152,7 @@ final class Features {
         add(new MemberRoutes(node, catalogue));
         add(DecisionRoutes.of(node, entries));
         add(new PostQuantumRoutes(node, entries, store.owner()));
+        add(new CensusRoutes(node, store.owner()));
         add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
         add(new Enforcement(node, admission));
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
@@ -200,6 +206,8 @@ final class Features {
         }
         QuestionHandlers questions = add(handlers.questions());
         questions.add(new VoterQuestions(node));
+        questions.add(new CensusQuestions(node));
+        censusLog.start(telemetry == null ? FeatureSignals.NONE : telemetry.features());
         QuorumTrouble quorum = new QuorumTrouble(node.troubles());
         add(Feature.every(1, () -> quorum.tick(node.view(), node.decisions().view(), System.currentTimeMillis())));
     }

@@ -189,6 +189,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY -> AgentTrouble.MEMORY;
             case KEY -> AgentTrouble.KEY;
+            case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING -> AgentTrouble.KEYRING;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;

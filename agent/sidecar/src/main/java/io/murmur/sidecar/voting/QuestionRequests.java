@@ -1,7 +1,5 @@
 package io.murmur.sidecar.voting;
 
-import io.murmur.config.ConfigDuration;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
@@ -16,27 +14,19 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Encodings;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.http.JsonException;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.voting.DecisionDocuments.AnswerDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.AskDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
 import io.murmur.sidecar.voting.QuestionFinder.Closed;
 import io.murmur.sidecar.voting.QuestionFinder.Finding;
 import io.murmur.sidecar.voting.QuestionFinder.Open;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -104,10 +94,8 @@ final class QuestionRequests {
 
     QuestionDocument ask(byte[] body, Creation creation) throws ApiException {
         needs.requireVoters();
-        AskDocument asked = read(body, AskDocument.class);
-        List<String> choices = asked.choices() == null ? Question.YES_OR_NO : asked.choices();
-        validate(asked.text(), choices);
-        Bytes question = new Question(asked.text(), choices, endMillis(asked.until())).encode();
+        Bytes question =
+                QuestionBodies.question(body, node.wallMillis(node.nowNanos())).encode();
         byte[] key = Entries.await(node.decide((decisions, now) ->
                 decisions.mayAsk() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
         if (key.length == 0) {
@@ -119,51 +107,6 @@ final class QuestionRequests {
         DecisionView view = node.decisions().view();
         return QuestionFinder.describe(
                 view, find(view, Question.id(key, question, new Hasher()).hex()));
-    }
-
-    @SuppressWarnings("ConstantValue") // A JSON list may contain nulls.
-    private static void validate(String text, List<String> choices) throws ApiException {
-        if (text.isBlank() || bytes(text) > Question.TEXT_BYTES_MAX) {
-            throw new ApiException(Problem.badRequest("text must have 1 to " + Question.TEXT_BYTES_MAX + " bytes"));
-        }
-        boolean withinLimits = choices.stream()
-                .allMatch(choice -> choice != null && !choice.isBlank() && bytes(choice) <= Question.CHOICE_BYTES_MAX);
-        if (choices.size() < 2 || choices.size() > QuestionResult.CHOICES_MAX || !withinLimits) {
-            throw new ApiException(Problem.badRequest("there must be 2 to " + QuestionResult.CHOICES_MAX
-                    + " choices, each with 1 to " + Question.CHOICE_BYTES_MAX + " bytes"));
-        }
-        if (!isValidUnicode(text) || !choices.stream().allMatch(QuestionRequests::isValidUnicode)) {
-            throw new ApiException(Problem.badRequest(
-                    "text and choices must be valid Unicode, without unpaired surrogates or U+FFFD"));
-        }
-        if (choices.stream().distinct().count() < choices.size()) {
-            throw new ApiException(Problem.badRequest("two choices are the same"));
-        }
-    }
-
-    /** UTF-8 cannot encode an unpaired surrogate, and voters treat a question with U+FFFD as corrupt. */
-    private static boolean isValidUnicode(String text) {
-        return text.codePoints().noneMatch(each -> each == 0xFFFD || Character.getType(each) == Character.SURROGATE);
-    }
-
-    private static int bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length;
-    }
-
-    private long endMillis(String until) throws ApiException {
-        long nowMillis = node.wallMillis(node.nowNanos());
-        try {
-            long endMillis = until.contains("T")
-                    ? Instant.parse(until).toEpochMilli()
-                    : nowMillis + ConfigDuration.parse(until).nanos() / 1_000_000;
-            if (endMillis > nowMillis) {
-                return Question.limitEnd(endMillis, nowMillis);
-            }
-        } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
-            // Rejected below.
-        }
-        throw new ApiException(Problem.badRequest(
-                "until must be a duration such as 10m, or a future instant such as 2027-01-31T12:00:00Z"));
     }
 
     /** Withdraws a question. The voters must agree on the cancellation, so the result follows later. */
@@ -191,9 +134,7 @@ final class QuestionRequests {
             throw new ApiException(Entries.duplicateIdentity());
         }
         Open open = findOpen(node.decisions().view(), id);
-        int choice = choice(
-                open.poll().asked().question().choices(),
-                read(body, AnswerDocument.class).choice());
+        int choice = QuestionBodies.choice(body, open.poll().asked().question());
         Hash question = open.id();
         VoteOutcome outcome = Entries.await(node.vote(question, choice));
         Problem problem = problem(outcome);
@@ -202,21 +143,6 @@ final class QuestionRequests {
         }
         DecisionView view = node.decisions().view();
         return QuestionFinder.describe(view, find(view, question.hex()));
-    }
-
-    /** Returns the number of a choice. Names take precedence over numbers. */
-    private static int choice(List<String> choices, String nameOrNumber) throws ApiException {
-        int index = choices.indexOf(nameOrNumber);
-        if (index >= 0) {
-            return index + 1;
-        }
-        if (nameOrNumber.matches("\\d{1,2}")) {
-            int number = Integer.parseInt(nameOrNumber);
-            if (number >= 1 && number <= choices.size()) {
-                return number;
-            }
-        }
-        throw new ApiException(Problem.badRequest("the choices are: " + String.join(", ", choices)));
     }
 
     private static @Nullable Problem problem(VoteOutcome outcome) {
@@ -253,27 +179,5 @@ final class QuestionRequests {
         EpochTrail trail = VotingPreconditions.requireTrail(
                 view, closed.certificate().block().epoch());
         return new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
-    }
-
-    private static <T> T read(byte[] body, Class<T> type) throws ApiException {
-        try {
-            T document = Json.read(body, type);
-            if (isComplete(document)) {
-                return document;
-            }
-        } catch (JsonException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
-        }
-        throw new ApiException(Problem.badRequest("the body must be a JSON document with "
-                + (type == AskDocument.class ? "text and until, and may have choices" : "a choice")));
-    }
-
-    @SuppressWarnings("ConstantValue") // The JSON reader leaves missing fields null.
-    private static boolean isComplete(@Nullable Object document) {
-        return switch (document) {
-            case AskDocument ask -> ask.text() != null && ask.until() != null;
-            case AnswerDocument answer -> answer.choice() != null;
-            case null, default -> false;
-        };
     }
 }

@@ -20,6 +20,7 @@ export const REMEDIES = {
   lost: ['Restart or reconnect the agents of the lost groups. If they are gone for good, run murmur forget --group with each id.', ['doctor']],
   tree: ['Check the network between this agent and the others. It finds another group or unit by itself.', ['tree']],
   admission: ['Give this agent a valid passport.', ['health']],
+  census: ['Install the roll that the authority signed, or the library that the reason names.', ['health']],
   revocations: ['Replace the authority of the swarm, and issue new passports.', ['health']],
   member: ['Stop the agent that is named, and revoke its passport.', ['health']],
   quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],

@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
             VoterSetCommands.Checkpoint.class,
             AttestCommand.class,
             PassportCommands.Revoke.class,
-            PermitCommand.class
+            PermitCommand.class,
+            RollCommand.class
         })
 public final class CaCommand implements Runnable {
     @Spec

@@ -9,11 +9,19 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "cancel", description = "Cancel a question that this agent asked.")
 public final class CancelCommand extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "ID", description = "The id of the question, or a unique prefix of it.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ID",
+            description = "The id of the question or census, or a unique prefix of it.")
     private String id = "";
 
     @Override
     public Integer call() {
+        CensusClient censuses = new CensusClient(this);
+        if (censuses.knows(id)) {
+            censuses.cancel(id);
+            return 0;
+        }
         show(
                 client().delete("/v1/questions/" + Client.escaped(id), Map.of()),
                 QuestionDocument.class,

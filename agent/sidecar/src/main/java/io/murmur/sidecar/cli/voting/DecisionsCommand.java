@@ -30,7 +30,7 @@ public final class DecisionsCommand extends ApiCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "ID",
-            description = "The id of the question, or a unique prefix of it.")
+            description = "The id of the question or census, or a unique prefix of it.")
     private @Nullable String id;
 
     @Option(names = "--wait", paramLabel = "TIME", description = "How long to wait for the result, such as 30s.")
@@ -58,8 +58,31 @@ public final class DecisionsCommand extends ApiCommand {
                 throw new Failure(Failure.MISUSE, "--out and --wait need the ID of a question");
             }
             show(client().get("/v1/questions"), QuestionsDocument.class, DecisionsCommand::print);
+            new CensusClient(this).append(false);
             return 0;
         }
+        CensusClient censuses = new CensusClient(this);
+        if (censuses.knows(id)) {
+            return census(censuses, id, wait);
+        }
+        try {
+            return question(id);
+        } catch (Failure failure) {
+            if (failure.is("not-found") && censuses.knows(id)) { // it reached this agent during the wait
+                return census(censuses, id, "0s");
+            }
+            throw failure;
+        }
+    }
+
+    private int census(CensusClient censuses, String id, String within) {
+        if (postQuantum) {
+            throw new Failure(Failure.MISUSE, "a census has no post-quantum certificate");
+        }
+        return censuses.result(id, within, timeout(), out);
+    }
+
+    private int question(String id) {
         String escaped = Client.escaped(id);
         String path = "/v1/questions/" + escaped + "?wait=" + Client.escaped(wait);
         QuestionDocument question =

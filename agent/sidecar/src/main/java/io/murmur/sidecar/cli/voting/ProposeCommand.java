@@ -29,9 +29,18 @@ public final class ProposeCommand extends ApiCommand {
                     "The deadline for answers, such as 10m or 2027-01-31T12:00:00Z." + " It is capped at 366 days.")
     private String until = "";
 
+    @Option(
+            names = "--census",
+            description = "Ask every agent of the roll in this agent's security.roll, for at most 30 days.")
+    private boolean census;
+
     @Override
     public Integer call() {
         byte[] question = Json.bytes(new AskDocument(text, choices.isEmpty() ? null : choices, until));
+        if (census) {
+            new CensusClient(this).propose(question);
+            return 0;
+        }
         show(client().post("/v1/questions", question), QuestionDocument.class, (asked, out) -> out.println(asked.id()));
         return 0;
     }

@@ -9,11 +9,14 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 
-@Command(name = "questions", description = "List the open questions, with the answers that this agent has seen.")
+@Command(
+        name = "questions",
+        description = "List the open questions and censuses, with the answers that this agent has seen.")
 public final class QuestionsCommand extends ApiCommand {
     @Override
     public Integer call() {
         show(client().get("/v1/questions"), QuestionsDocument.class, QuestionsCommand::print);
+        new CensusClient(this).append(true);
         return 0;
     }
 

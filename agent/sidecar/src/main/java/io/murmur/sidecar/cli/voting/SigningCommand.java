@@ -4,6 +4,7 @@ import io.murmur.sidecar.authority.Authority;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.cli.admin.Keys;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.security.OwnerKey;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -41,13 +42,21 @@ abstract class SigningCommand implements Callable<Integer> {
         return authority(file);
     }
 
+    OwnerKey key() throws IOException {
+        return key(file);
+    }
+
     static Authority authority(Path file) throws IOException {
+        return new Authority(key(file), InstantSource.system(), new SecureRandom());
+    }
+
+    private static OwnerKey key(Path file) throws IOException {
         if (Files.notExists(file)) {
             throw new Failure(
                     Failure.MISUSE,
                     "there is no key " + file + ": specify it with --key, or create one with: murmur ca init");
         }
         Keys.checkPermissions(file);
-        return new Authority(SwarmFile.AUTHORITY_KEY.read(file), InstantSource.system(), new SecureRandom());
+        return SwarmFile.AUTHORITY_KEY.read(file);
     }
 }

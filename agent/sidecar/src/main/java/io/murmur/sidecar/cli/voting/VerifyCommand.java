@@ -68,6 +68,12 @@ public final class VerifyCommand implements Callable<Integer> {
                     "Also demand a quorum of ML-DSA-87 countersignatures. --authority must be the file authority-pq.pub.")
     private boolean postQuantum;
 
+    @Option(
+            names = "--roll",
+            paramLabel = "FILE",
+            description = "For the certificate of a census: the roll, from `murmur ca roll`.")
+    private @Nullable Path roll;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -76,7 +82,26 @@ public final class VerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws SwarmFileException {
         Bytes trusted = SwarmFile.AUTHORITY.read(authority);
+        if (roll != null || SwarmFile.CENSUS.matches(file)) {
+            return census(trusted);
+        }
         VerifyResult verdict = verdict(trusted, names(trusted));
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            out.println(Json.text(verdict));
+        } else {
+            verdict.print(out);
+        }
+        return verdict.accepted() ? 0 : Failure.NEGATIVE;
+    }
+
+    private int census(Bytes trusted) throws SwarmFileException {
+        if (roll == null || voters != null || !passports.isEmpty() || postQuantum) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "the certificate of a census needs --roll, and takes no --voters, --passport or --post-quantum");
+        }
+        CensusVerdict verdict = CensusVerdict.of(file, roll, trusted);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(Json.text(verdict));

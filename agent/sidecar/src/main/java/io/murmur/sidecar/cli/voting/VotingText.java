@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.voting.DecisionDocuments.ChoiceDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import java.util.List;
@@ -18,16 +19,28 @@ final class VotingText {
 
     /** Returns a prefix of the id that the other commands accept. */
     static String shortId(QuestionDocument question) {
-        return question.id().substring(0, ID_SHOWN);
+        return shortId(question.id());
+    }
+
+    static String shortId(String id) {
+        return id.substring(0, ID_SHOWN);
     }
 
     static String text(QuestionDocument question) {
-        String text = question.text() == null ? "(gone)" : Display.line(question.text());
+        return question.text() == null ? "(gone)" : text(question.text());
+    }
+
+    static String text(String question) {
+        String text = Display.line(question);
         return text.length() <= TEXT_SHOWN_MAX ? text : text.substring(0, TEXT_SHOWN_MAX - 1) + "…";
     }
 
     static String weights(QuestionDocument question) {
-        return question.choices().stream()
+        return weights(question.choices());
+    }
+
+    static String weights(List<ChoiceDocument> choices) {
+        return choices.stream()
                 .map(choice -> Display.line(choice.name()) + " " + choice.weight())
                 .collect(Collectors.joining(", "));
     }

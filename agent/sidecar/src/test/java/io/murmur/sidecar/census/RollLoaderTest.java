@@ -1,0 +1,41 @@
+package io.murmur.sidecar.census;
+
+import static io.murmur.sidecar.roll.TestRoll.AUTHORITY;
+import static io.murmur.sidecar.roll.TestRoll.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.hierarchical.census.proof.RollHeader;
+import io.murmur.sidecar.roll.CensusBoard;
+import io.murmur.sidecar.roll.TestRoll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RollLoaderTest {
+    @Test
+    void aReplacedFileIsLoadedAndAnInvalidOneIsReportedWithoutDisplacingTheRoll(@TempDir Path folder)
+            throws IOException {
+        Path file = folder.resolve("roll");
+        CensusBoard board = new CensusBoard();
+        RollLoader loader = new RollLoader(file, AUTHORITY.publicKey(), board, Runnable::run);
+        assertEquals("security.roll: there is no file " + file, loader.poll());
+        assertNull(board.roll());
+
+        RollHeader first = TestRoll.write(file, AUTHORITY, 1, 1).header();
+        assertEquals("", loader.current().join());
+        assertEquals("", loader.poll());
+
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 200));
+        assertContains(loader.current().join(), "is damaged: its end is missing");
+        assertEquals(first, Objects.requireNonNull(board.roll()).header());
+
+        RollHeader second = TestRoll.write(file, AUTHORITY, 1, 1, 1).header();
+        assertEquals("", loader.current().join());
+        assertEquals(second, Objects.requireNonNull(board.roll()).header());
+    }
+}
