@@ -42,11 +42,7 @@ record TreeInbox(
     void onTreeMessage(Bytes body, DatagramReader datagram, Reply reply) {
         TreeMessage message = TreeCodec.read(body);
         if (message instanceof TreeMessage.Order order) {
-            reply.flush(); // checking the order may send requests
             message = order.signed(TreeCodec.signatureBefore(body, datagram));
-        }
-        if (message instanceof TreeMessage.Referral) {
-            reply.flush(); // following the referral sends a request
         }
         if (message == null) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);

@@ -223,9 +223,6 @@ final class TreeProtocol {
         if (local.group() == 0
                 || redirectIfDissolved(datagram.group(), datagram.sender(), reply)
                 || moves.joinIfOrphaned(datagram)) {
-            if (hasExtension) {
-                reply.flush(); // its messages may send datagrams of their own, such as the ack of a heartbeat
-            }
             return;
         }
         Member sender = local.roster().find(datagram.sender());

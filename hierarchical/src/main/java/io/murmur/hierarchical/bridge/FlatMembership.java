@@ -192,7 +192,7 @@ final class FlatMembership implements Host {
 
     @Override
     public DatagramWriter lend(Address to) {
-        return local.host().lend(to);
+        return local.lend(to);
     }
 
     /** Sends within the agent's send limit. Pings and acks, which carry a root, have priority. */

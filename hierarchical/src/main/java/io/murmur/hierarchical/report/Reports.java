@@ -175,9 +175,6 @@ public final class Reports {
             return rejection;
         }
         if (membership.leads()) {
-            if (report.self() != null && local.host().provesSenders()) {
-                reply.flush(); // a confirmation may send requests
-            }
             record(report, from);
         } else if (local.lifecycle().leaving()) {
             sync.leaderDirectory().nameLeader(membership);

@@ -358,9 +358,17 @@ public final class AgentContext {
         return limiter;
     }
 
+    /** Borrows the host's only send buffer. A reply that occupies it is sent first. */
+    public DatagramWriter lend(Address to) {
+        if (tools.reply().isOpen()) {
+            tools.reply().flush();
+        }
+        return host.lend(to);
+    }
+
     /** Opens a datagram to a group member. It accepts no entries if this interval's payload budget is exhausted. */
     public DatagramWriter open(Address to) {
-        DatagramWriter datagram = host.lend(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
+        DatagramWriter datagram = lend(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
         return limiter.acceptsEntries() ? datagram : datagram.withoutEntries();
     }
 

@@ -11,8 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the responses to one datagram into as few datagrams as possible. Nothing else may be sent while a reply has a
- * datagram open; {@link #flush} closes it. One instance is reused for all datagrams of a thread.
+ * Batches the responses to one datagram into as few datagrams as possible. Opening any other datagram flushes it. One instance is reused for all datagrams of a thread.
  */
 public final class Reply {
     private @Nullable AgentContext responder;
@@ -111,6 +110,10 @@ public final class Reply {
     /** Returns whether the send budget ran out during this reply. */
     public boolean exhausted() {
         return exhausted;
+    }
+
+    boolean isOpen() {
+        return open != null;
     }
 
     /** Sends the open datagram, if it has any messages. */

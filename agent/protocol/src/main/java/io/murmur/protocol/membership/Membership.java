@@ -379,7 +379,6 @@ public final class Membership implements Piggyback {
      * @param sameGroup whether the sender already belongs to this group
      */
     public void onJoin(Message.Join message, long sender, boolean sameGroup, Reply reply) {
-        reply.flush(); // applying the claim may send datagrams, so the reply must be closed first
         if (sameGroup) {
             receive(message.self(), message.self().id(), true, sender, reply.to());
         }

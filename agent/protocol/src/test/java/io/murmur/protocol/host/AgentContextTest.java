@@ -57,6 +57,23 @@ class AgentContextTest {
     }
 
     @Test
+    void anotherDatagramDoesNotOverwriteAnOpenReply() {
+        AgentContext local = local(10);
+        Reply reply = tools.reply().reset(local, PEER, Scope.GROUP);
+
+        reply.add(new Message.Ack(1));
+        local.send(new Address(0, 3, 7946), new Message.Ack(2));
+        reply.add(new Message.Ack(3));
+        reply.flush();
+
+        assertEquals(
+                List.of(new Message.Ack(1), new Message.Ack(2), new Message.Ack(3)),
+                host.takeSent().stream()
+                        .flatMap(sent -> sent.messages().stream())
+                        .toList());
+    }
+
+    @Test
     void sendsNoMoreThanItsBudgetInAnInterval() {
         AgentContext local = local(3);
         local.now(5_000);
