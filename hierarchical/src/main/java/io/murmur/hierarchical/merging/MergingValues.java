@@ -65,12 +65,13 @@ public final class MergingValues {
         return counters.add(agent, parts(), counter, amount, id);
     }
 
-    /** Writes the additions that were acknowledged from memory. A host calls this before it saves the state. */
-    public void flush(Agent agent, long nowNanos) {
+    /**
+     * Writes the additions that were acknowledged from memory, and returns whether there were any. A host calls this
+     * before it saves the state.
+     */
+    public boolean flush(Agent agent, long nowNanos) {
         local.now(nowNanos);
-        if (counters != null) {
-            counters.flush(agent);
-        }
+        return counters != null && counters.flush(agent);
     }
 
     /** Writes the additions that were acknowledged from memory, because the agent is leaving. */

@@ -1,7 +1,9 @@
 package io.murmur.sim.engine;
 
+import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
@@ -155,7 +157,7 @@ final class AgentFactory {
             Roster roster = formed == null ? all : formed.roster(index);
             state = elected && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
             last = roster;
-            Extension.Factory extension = formed == null ? Extension.Factory.NONE : formed.of(index, store(shard));
+            Extension.Factory extension = formed == null ? flat() : formed.of(index, store(shard));
             long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
             shard.install(local, agent(shard, index, 0, version, roster, state, extension));
             shard.execute(local, nowNanos, agent -> {
@@ -237,8 +239,10 @@ final class AgentFactory {
     /** Returns the extension for an agent that does not know the tree yet. */
     private Extension.Factory newcomer(ElectionStore store) {
         HierarchySettings hierarchy = plan.hierarchy();
-        return hierarchy == null
-                ? Extension.Factory.NONE
-                : local -> new Hierarchy(local, hierarchy, KnownTree.NONE, store, interner);
+        return hierarchy == null ? flat() : local -> new Hierarchy(local, hierarchy, KnownTree.NONE, store, interner);
+    }
+
+    private Extension.Factory flat() {
+        return plan.extended() ? local -> new FlatSwarm(local, FormationSettings.lan(), null) : Extension.Factory.NONE;
     }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param start the state in which the initial agents of a tree start
  * @param facts the facts that are in place if they start elected
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
+ * @param extended whether flat agents run the extension of a real one, which gossip alone does not need
  */
 public record Plan(
         int agents,
@@ -35,7 +36,8 @@ public record Plan(
         NetworkConditions conditions,
         Start start,
         FactPlan facts,
-        int pairsMax) {
+        int pairsMax,
+        boolean extended) {
     /** The default number of agents per shard. Their working set fits in one core's cache. */
     private static final int SHARD_SIZE_DEFAULT = 4_096;
 
@@ -104,13 +106,26 @@ public record Plan(
                 conditions,
                 Start.FORMED,
                 FactPlan.NONE,
-                0);
+                0,
+                false);
     }
 
     /** Returns a copy in which each agent retains up to {@code max} pair keys. */
     public Plan withPairs(int max) {
         return new Plan(
-                agents, capacity, settings, hierarchy, timing, seed, threads, shardSize, conditions, start, facts, max);
+                agents,
+                capacity,
+                settings,
+                hierarchy,
+                timing,
+                seed,
+                threads,
+                shardSize,
+                conditions,
+                start,
+                facts,
+                max,
+                extended);
     }
 
     /** Returns the pair keys of some consecutive agents, or null if agents use none. */

@@ -12,6 +12,7 @@ import io.murmur.sim.scenario.Expectations;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a scenario's expectations. */
@@ -134,7 +135,12 @@ final class ExpectationChecks {
                 && (expiries == null || expiries.over())
                 && deadlines.stream().allMatch(Deadline::over)
                 && stabilityChecks.stream().allMatch(StabilityCheck::over)
-                && (single || agreed());
+                && (single || agreed())
+                && writers.merging().isOver(judged());
+    }
+
+    private IntStream judged() {
+        return IntStream.range(0, swarm.capacity()).filter(index -> UpdateTracker.judged(swarm, index));
     }
 
     private boolean agreed() {
@@ -171,6 +177,7 @@ final class ExpectationChecks {
         if (expiries != null) {
             all.addAll(expiries.violations());
         }
+        all.addAll(writers.merging().violations(judged()));
         all.addAll(groups.violations());
         all.addAll(recovery.violations());
         for (Deadline deadline : deadlines) {

@@ -232,7 +232,8 @@ public final class Simulation {
                 now.network().conditions(options.seed()),
                 scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
                 scenario.facts(),
-                scenario.tuning().pairsMax());
+                scenario.tuning().pairsMax(),
+                scenario.needsExtension());
     }
 
     private static long heap() {
@@ -266,7 +267,7 @@ public final class Simulation {
         boolean injected = injector.inject();
         boolean wrote = writers.write();
         boolean published = operations != null && operations.start(tracker.first());
-        if (injected || wrote || published) {
+        if (writers.merging().agentsWrote() || injected || wrote || published) {
             disturbed = swarm.rounds();
         }
         if (wrote && !writing) {

@@ -12,6 +12,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.merging.MergingWorkload;
 import io.murmur.sim.scenario.Opinions;
 import io.murmur.sim.scenario.Workload;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class WorkloadDriver {
     private final UpdateTracker tracker;
     private final SeededChoice choice;
     private final OpinionWorkload opinions;
+    private final MergingWorkload merging;
     private final @Nullable ExpiryChecker expiries;
     private final List<String> keys = new ArrayList<>();
     private final Map<Hash, Entry> newest = new LinkedHashMap<>();
@@ -54,6 +56,7 @@ final class WorkloadDriver {
         this.tracker = tracker;
         this.choice = new SeededChoice(swarm, PURPOSE);
         this.opinions = new OpinionWorkload(workload, swarm);
+        this.merging = new MergingWorkload(workload.merging(), swarm);
     }
 
     /** Issues the writes that are due before the next round. Returns false if there are none. */
@@ -74,11 +77,21 @@ final class WorkloadDriver {
                 }
             }
         }
+        for (int i = 0; i < workload.merging().perRound(); i++) {
+            long randomBits = choice.randomBits(round, -1 - i);
+            int writer = choice.member(randomBits);
+            if (writer >= 0 && !merging.change(writer, randomBits)) {
+                rejections++;
+            }
+        }
         boolean hasOpinions = workload.opinions() != Opinions.NONE;
         if (hasOpinions) {
             writeOpinions(round);
         }
-        return retried || hasOpinions || workload.perRound() > 0;
+        return retried
+                || hasOpinions
+                || workload.perRound() > 0
+                || workload.merging().perRound() > 0;
     }
 
     private Write nextWrite(int writer, long randomBits) {
@@ -133,6 +146,10 @@ final class WorkloadDriver {
         EntryDraft.Value value = new EntryDraft.Value(write.value);
         Lifetime lifetime = new Lifetime(workload.ttlMillis(), false);
         return swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, lifetime));
+    }
+
+    MergingWorkload merging() {
+        return merging;
     }
 
     /** Returns the number of writes that are waiting for a retry. */

@@ -201,6 +201,9 @@ public record Scenario(
         if (facts.perAgent() > 0 && !facts.equals(others.facts)) {
             throw new IllegalArgumentException("the saved swarm has other facts than the scenario");
         }
+        if (needsExtension() && !others.needsExtension() && others.topology == Topology.FLAT) {
+            throw new IllegalArgumentException("the saved swarm's agents run only gossip, but the scenario needs more");
+        }
         Network links = others.network;
         return new Scenario(
                 name,
@@ -286,6 +289,11 @@ public record Scenario(
     /** Returns whether agents publish facts, or are asked to do anything. */
     public boolean hasOperations() {
         return facts.perAgent() > 0 || !operations.isEmpty();
+    }
+
+    /** Returns whether flat agents need more than gossip and membership. */
+    public boolean needsExtension() {
+        return workload.merging().perRound() > 0;
     }
 
     /** Returns whether latencies are set, but the timing ignores them. */

@@ -1,8 +1,11 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.hierarchical.merging.ValueWriter;
+import io.murmur.hierarchical.merging.counter.CounterWriter;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.merging.MergingPlan;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -95,6 +98,33 @@ final class ScenarioKeys {
             Integer.MAX_VALUE,
             "the TTL of expiring values, in ms");
 
+    private static final KeyGroup<MergingPlan> MERGING = KeyGroup.of(
+            "merging",
+            MergingPlan.class,
+            "Changes to counters, sets, maps, maxima and minima. At the end, all live agents must read the same values.",
+            "{perRound: 5}",
+            Key.integer("perRound", 0, "changes before each round of the workload, each to a random value"),
+            Key.integer(
+                    "names",
+                    MergingPlan.NONE.names(),
+                    1,
+                    CounterWriter.COUNTERS_MAX,
+                    "the number of values of each kind"),
+            Key.integer(
+                    "elements",
+                    MergingPlan.NONE.elements(),
+                    1,
+                    ValueWriter.ELEMENTS_MAX,
+                    "the number of possible elements of a set, and fields of a map"),
+            Key.flag(
+                    "exact",
+                    true,
+                    "at the end, the values include every accepted change; turn it off if faults destroy unreplicated writes"),
+            Key.flag(
+                    "compact",
+                    false,
+                    "the run continues until each counter is one entry, and no superseded part is left"));
+
     static final KeyGroup<Workload> WORKLOAD = KeyGroup.of(
             "workload",
             Workload.class,
@@ -118,7 +148,8 @@ final class ScenarioKeys {
             Key.constant(
                     "opinions",
                     Opinions.NONE,
-                    "what each agent also writes to its own key about every 10 s, to produce a pattern"));
+                    "what each agent also writes to its own key about every 10 s, to produce a pattern"),
+            Key.nested(MERGING, ""));
 
     private static final List<Key<?>> SECTIONS = List.of(
             Key.nested(SETTINGS, "").storedIn("tuning"),

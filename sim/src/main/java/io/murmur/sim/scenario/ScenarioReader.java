@@ -17,6 +17,8 @@ public final class ScenarioReader {
             "delete-while-parted",
             "replaced-while-parted",
             "keys-end",
+            "values-merge",
+            "tree-values-merge",
             "sustained-updates",
             "busy-writers",
             "hostile-datagrams",

@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.sim.merging.MergingPlan;
 import io.murmur.sim.network.Regions;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,11 @@ final class ScenarioValidator {
     }
 
     private void workload() {
-        if (writes() && scenario.workload().from() >= scenario.roundsMax()) {
+        MergingPlan merging = scenario.workload().merging();
+        if (merging.perRound() == 0 && !merging.equals(MergingPlan.NONE)) {
+            problems.add("workload.merging changes nothing: give it perRound");
+        }
+        if ((writes() || merging.perRound() > 0) && scenario.workload().from() >= scenario.roundsMax()) {
             problems.add("workload begins at round " + scenario.workload().from() + ", but " + end());
         }
     }

@@ -1,6 +1,7 @@
 package io.murmur.sim.scenario;
 
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.sim.merging.MergingPlan;
 
 /**
  * The writes of applications. Each write goes to a random agent.
@@ -14,6 +15,7 @@ import io.murmur.protocol.expiry.Lifetime;
  * @param ending the fraction of values that expire, 0 to 1
  * @param ttlMillis the TTL of expiring values
  * @param opinions what each agent also writes to its own key
+ * @param merging the changes to values that merge, in the same rounds
  */
 public record Workload(
         int from,
@@ -24,7 +26,8 @@ public record Workload(
         double deletes,
         double ending,
         int ttlMillis,
-        Opinions opinions) {
+        Opinions opinions,
+        MergingPlan merging) {
     /** The customary size of an update in gossip benchmarks. */
     public static final int VALUE_BYTES = 56;
 
@@ -38,7 +41,7 @@ public record Workload(
 
     /** Creates a workload without expiring values or opinions. */
     public Workload(int from, int to, int perRound, int valueBytes, int keys, double deletes) {
-        this(from, to, perRound, valueBytes, keys, deletes, 0, TTL_MILLIS, Opinions.NONE);
+        this(from, to, perRound, valueBytes, keys, deletes, 0, TTL_MILLIS, Opinions.NONE, MergingPlan.NONE);
     }
 
     public Workload {
@@ -55,7 +58,7 @@ public record Workload(
     /** Returns a copy that is delayed by a number of rounds. */
     Workload delayedBy(int rounds) {
         return new Workload(
-                from + rounds, to + rounds, perRound, valueBytes, keys, deletes, ending, ttlMillis, opinions);
+                from + rounds, to + rounds, perRound, valueBytes, keys, deletes, ending, ttlMillis, opinions, merging);
     }
 
     /** Returns the total number of writes. */
@@ -63,9 +66,9 @@ public record Workload(
         return (long) perRound * (to - from + 1);
     }
 
-    /** Returns whether the workload has any writes or opinions. */
+    /** Returns whether the workload has any writes, opinions or changes to values that merge. */
     boolean writesAny() {
-        return perRound > 0 || opinions != Opinions.NONE;
+        return perRound > 0 || opinions != Opinions.NONE || merging.perRound() > 0;
     }
 
     /** Returns the number of datagrams that a value needs. */
@@ -75,6 +78,6 @@ public record Workload(
 
     /** Returns whether each update has its own key, which is never overwritten, deleted or expired. */
     public boolean distinct() {
-        return keys == 0 && deletes == 0 && ending == 0 && opinions == Opinions.NONE;
+        return keys == 0 && deletes == 0 && ending == 0 && opinions == Opinions.NONE && merging.perRound() == 0;
     }
 }

@@ -44,7 +44,8 @@ class ElectedStartScenarioTest {
                 scenario.network().conditions(SEED),
                 Plan.Start.ELECTED,
                 FactPlan.NONE,
-                0);
+                0,
+                false);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {
                 changes.add(change);

@@ -67,7 +67,8 @@ final class SmallTree implements AutoCloseable {
                 scenario.network().conditions(seed),
                 Plan.Start.ELECTED,
                 FactPlan.NONE,
-                0));
+                0,
+                false));
     }
 
     /** Returns a settled tree of exactly this many groups of at most four agents. */

@@ -63,7 +63,8 @@ class GatherJudgeTest {
                 tree.network().conditions(1),
                 Plan.Start.ELECTED,
                 facts,
-                0);
+                0,
+                false);
         return new Swarm(plan, sinks);
     }
 

@@ -43,7 +43,8 @@ class SavedRunScenarioTest {
                 "opinions-split",
                 "rolling-restart",
                 "sleeping-machines",
-                "tree-leaders-crash"
+                "tree-leaders-crash",
+                "values-merge"
             })
     void aRunResumedDuringAFaultHasTheSameResult(String name) {
         aResumedRunHasTheSameResult(name);

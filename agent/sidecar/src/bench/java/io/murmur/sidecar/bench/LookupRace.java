@@ -135,7 +135,7 @@ final class LookupRace {
         return correct;
     }
 
-    private static boolean isOk(InputStream response) throws IOException {
+    static boolean isOk(InputStream response) throws IOException {
         boolean ok = line(response).contains(" 200 ");
         int length = 0;
         for (String header = line(response); !header.isEmpty(); header = line(response)) {

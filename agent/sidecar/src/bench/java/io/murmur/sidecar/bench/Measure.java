@@ -17,7 +17,7 @@ import java.util.Random;
 /**
  * Runs the benchmarks of docs/reference/benchmarks.md: {@code join N}, {@code update N}, {@code death N}, {@code load N
  * SECONDS}, {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N},
- * {@code stall N PER_SECOND SECONDS}, {@code services N}, {@code dns INSTANCES}, {@code lookups INSTANCES SECONDS}, {@code choose N}, {@code page N
+ * {@code stall N PER_SECOND SECONDS}, {@code services N}, {@code dns INSTANCES}, {@code lookups INSTANCES SECONDS}, {@code counter N SECONDS}, {@code choose N}, {@code page N
  * SECONDS}, {@code unused N OTHER_CHECKOUT}, {@code jmh REGEX}.
  */
 public final class Measure {
@@ -44,6 +44,7 @@ public final class Measure {
             case "services" -> new Discovery().measure(agents, 10);
             case "dns" -> new DnsRace(agents).measure();
             case "lookups" -> LookupRace.measure(agents, Integer.parseInt(args[2]));
+            case "counter" -> CounterRace.measure(agents, Integer.parseInt(args[2]));
             case "choose" -> Choosing.measure(agents);
             case "page" -> PageFrames.measure(agents, Integer.parseInt(args[2]));
             case "unused" -> IdleFootprint.compare(agents, Path.of(args[2]));

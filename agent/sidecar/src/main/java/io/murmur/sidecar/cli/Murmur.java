@@ -29,6 +29,7 @@ import io.murmur.sidecar.cli.kv.PutCommand;
 import io.murmur.sidecar.cli.kv.WatchCommand;
 import io.murmur.sidecar.cli.ledger.LedgerCommand;
 import io.murmur.sidecar.cli.ledger.LockCommand;
+import io.murmur.sidecar.cli.merging.CounterCommand;
 import io.murmur.sidecar.cli.merging.ExtremeCommand;
 import io.murmur.sidecar.cli.merging.MapCommand;
 import io.murmur.sidecar.cli.merging.SetCommand;
@@ -110,6 +111,7 @@ public final class Murmur implements Runnable {
             BatchCommand.class,
             ListCommand.class,
             WatchCommand.class,
+            CounterCommand.class,
             SetCommand.class,
             MapCommand.class,
             ExtremeCommand.Max.class,

@@ -100,6 +100,12 @@ public enum ProblemKind {
     EVENTS(429, "Too many events", "The agent's previous events are still spreading. Retry after `Retry-After`."),
     QUESTIONS(429, "Too many open questions", "This agent has reached its limit of open questions."),
     SERVICES(429, "Too many services", "The agent already has 64 services."),
+    OVERFLOW(409, "The counter would overflow", "The addition would take the counter beyond a signed 64-bit integer."),
+    ID_REUSED(409, "The id has been used", "The agent has counted an addition with this id and another amount."),
+    COUNTERS(
+            429,
+            "A limit of counters is reached",
+            "The swarm has 1,024 counters, or the counter has 16,384 writers in this period."),
     ELEMENTS(429, "Too many elements", "The set or map already has 100,000 elements. Remove some first."),
     AGGREGATES(429, "Too many aggregates", "The swarm already has 8 aggregates, or the agent reports 16 values."),
     WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
+import io.murmur.hierarchical.merging.part.ValueKind;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.sidecar.store.Store;
@@ -20,6 +21,9 @@ final class BackgroundTasks implements Observer {
     /** The interval between sweeps of unreferenced large values. */
     private static final long SWEEP_NANOS = 30_000_000_000L;
 
+    /** How long a save waits for a stalled event loop. */
+    private static final long FLUSH_MILLIS = 100;
+
     private final Store store;
     private final ScheduledExecutorService saver = thread("murmur-saving");
     private final ScheduledExecutorService resolver = thread("murmur-seeds");
@@ -35,7 +39,7 @@ final class BackgroundTasks implements Observer {
 
     void start(Node node, Seeds seeds, AdvertisedAddress advertised, Config config) {
         if (!config.store().dataDir().isEmpty()) {
-            every(saver, config.store().interval().nanos(), store::save);
+            every(saver, config.store().interval().nanos(), () -> save(node));
         }
         every(saver, SWEEP_NANOS, node::sweep);
         every(resolver, config.membership().healInterval().nanos(), () -> {
@@ -45,6 +49,17 @@ final class BackgroundTasks implements Observer {
                 advertised.check(now.addresses(), Links.now(), node.troubles());
             }
         });
+    }
+
+    /** A save includes every acknowledged addition to a counter, as it does every plain write. */
+    private void save(Node node) {
+        if (node.view().parts().count(ValueKind.COUNTER) > 0) {
+            var _ = node.flushCounters()
+                    .orTimeout(FLUSH_MILLIS, TimeUnit.MILLISECONDS)
+                    .whenComplete((_, _) -> store.save());
+        } else {
+            store.save();
+        }
     }
 
     private static void every(ScheduledExecutorService thread, long nanos, Runnable task) {

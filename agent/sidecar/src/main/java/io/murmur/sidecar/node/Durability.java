@@ -49,7 +49,12 @@ final class Durability {
                 || outcome instanceof BatchOutcome.Written
                 || outcome instanceof ChangeOutcome.Written
                 || outcome instanceof ChangeOutcome.Unchanged; // the part that it relies on may not be on disk yet
-        if (settings.sync() != Sync.ALWAYS || !written) {
+        return written ? synced(outcome) : CompletableFuture.completedFuture(outcome);
+    }
+
+    /** Completes with an outcome once everything written so far is as durable as the configuration requires. */
+    <T> CompletableFuture<T> synced(T outcome) {
+        if (settings.sync() != Sync.ALWAYS) {
             return CompletableFuture.completedFuture(outcome);
         }
         return saved().handle((saved, failure) -> {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.node;
 import io.murmur.config.Config;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.census.Censuses;
+import io.murmur.hierarchical.merging.MergingValues;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.protocol.agent.Agent;
@@ -435,6 +436,12 @@ public final class Node implements AutoCloseable {
         CompletableFuture<T> outcome = new CompletableFuture<>();
         onLoop(() -> host.write(command::apply, outcome), outcome);
         return outcome.thenCompose(durability::acknowledge);
+    }
+
+    /** Writes the additions to counters that are only in memory. Completes as {@code store.sync} demands. */
+    public CompletableFuture<Boolean> flushCounters() {
+        return execute((agent, now) -> MergingValues.of(agent).flush(agent, now))
+                .thenCompose(durability::synced);
     }
 
     private void onLoop(Runnable task, CompletableFuture<?> result) {

@@ -34,6 +34,7 @@ import io.murmur.sidecar.ledger.LedgerRoutes;
 import io.murmur.sidecar.legacy.RemoteAgents;
 import io.murmur.sidecar.legacy.SwarmCopies;
 import io.murmur.sidecar.log.IsolationWatch;
+import io.murmur.sidecar.merging.CounterRoutes;
 import io.murmur.sidecar.merging.MergingRequests;
 import io.murmur.sidecar.merging.MergingRoutes;
 import io.murmur.sidecar.node.MemoryTrouble;
@@ -147,6 +148,7 @@ final class Features {
         Watches watches = add(new Watches(node, feed, keys));
         MergingRequests merging = new MergingRequests(node, entries, signals);
         add(new MergingRoutes(merging, watches));
+        add(new CounterRoutes(merging, watches));
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));

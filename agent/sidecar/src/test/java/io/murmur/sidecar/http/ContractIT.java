@@ -49,6 +49,7 @@ class ContractIT {
         return switch (request) {
             case "POST /v1/entries" -> "{\"changes\": [{\"key\": \"a/key\", \"value\": \"one\"}]}";
             case "PUT /v1/services/{service}" -> SERVICE;
+            case "POST /v1/counters/{counter}" -> "{\"amount\": 3, \"id\": \"j17\"}";
             case "POST /v1/maxima/{maximum}", "POST /v1/minima/{minimum}" -> "{\"value\": 7}";
             case "PUT /v1/aggregates/{aggregate}/value" -> "71.5";
             default -> request.startsWith("PUT") ? "value" : "";
@@ -60,6 +61,7 @@ class ContractIT {
         String path = request.substring(method.length() + 1)
                 .replace("{key}", "a/key")
                 .replace("{service}", "web")
+                .replace("{counter}", "jobs")
                 .replace("{set}", "blocked")
                 .replace("{element}", "a/b")
                 .replace("{map}", "owners")

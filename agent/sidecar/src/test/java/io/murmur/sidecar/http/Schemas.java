@@ -73,6 +73,7 @@ final class Schemas {
             case "int", "java.lang.Integer" -> Ordered.map("type", "integer", "format", "int32");
             case "long", "java.lang.Long" -> Ordered.map("type", "integer", "format", "int64");
             case "java.math.BigDecimal" -> Map.of("type", "number");
+            case "java.math.BigInteger" -> Map.of("type", "integer");
             case "double", "java.lang.Double" -> Ordered.map("type", "number", "format", "double");
             default -> throw new AssertionError("no document has fields of " + type);
         };

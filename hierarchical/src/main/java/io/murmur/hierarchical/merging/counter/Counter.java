@@ -4,9 +4,12 @@ import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.merging.part.ValueKind;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A counter in one state: its greatest base, plus the shares that this base does not cover. */
 public final class Counter {
@@ -31,6 +34,13 @@ public final class Counter {
     /** Reads a counter. One that has no parts has the value 0. */
     public static Counter read(Parts parts, String name) {
         return new Counter(parts.all(ValueKind.COUNTER, name));
+    }
+
+    /** Reads a counter from parts that another agent has presented. Each key counts once. */
+    public static Counter of(List<Part> parts) {
+        Map<Bytes, Part> distinct = new LinkedHashMap<>();
+        parts.forEach(part -> distinct.putIfAbsent(part.element(), part));
+        return new Counter(List.copyOf(distinct.values()));
     }
 
     private void include(Part part) {

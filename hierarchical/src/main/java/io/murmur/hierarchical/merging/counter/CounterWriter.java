@@ -162,10 +162,12 @@ public final class CounterWriter {
         return outcome;
     }
 
-    /** Writes all acknowledged additions now. The time of the input must be set. */
-    public void flush(Agent agent) {
+    /** Writes all acknowledged additions now, and returns whether there were any. The time must be set. */
+    public boolean flush(Agent agent) {
+        boolean any = !unwritten.isEmpty();
         flush();
         agent.runPending();
+        return any;
     }
 
     /** Writes all acknowledged additions at the end of the current input. */

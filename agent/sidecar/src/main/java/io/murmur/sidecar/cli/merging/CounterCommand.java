@@ -1,0 +1,125 @@
+package io.murmur.sidecar.cli.merging;
+
+import io.murmur.hierarchical.merging.counter.Counter;
+import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.kv.CopiesOptions;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.merging.CounterDocuments.AddedDocument;
+import io.murmur.sidecar.merging.CounterDocuments.AdditionDocument;
+import io.murmur.sidecar.merging.CounterDocuments.CounterDocument;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "counter",
+        description = {
+            "Add to counters and read them. Concurrent additions all count.",
+            "Without a command, lists the names of the counters."
+        },
+        subcommands = {CounterCommand.Add.class, CounterCommand.Get.class, CounterCommand.Watch.class},
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur counter add jobs 3 --id j17", "  murmur counter add jobs -1", "  murmur counter get jobs"})
+public final class CounterCommand extends ApiCommand {
+    @Mixin
+    private PageOptions page = new PageOptions();
+
+    @Override
+    public Integer call() {
+        return page.listNames(this, "/v1/counters");
+    }
+
+    private static String path(String name) {
+        return "/v1/counters/" + Client.escaped(name);
+    }
+
+    @Command(name = "add", description = "Add to a counter, and print its value at this agent.")
+    static final class Add extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the counter.")
+        private String name = "";
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "AMOUNT",
+                description = "A signed 64-bit integer (default: 1).")
+        private long amount = 1;
+
+        @Option(
+                names = "--id",
+                paramLabel = "ID",
+                description = "Identifies the addition, so that a retry at the same agent counts once.")
+        private @Nullable String id;
+
+        @Mixin
+        private CopiesOptions copies = new CopiesOptions();
+
+        @Override
+        public Integer call() {
+            String response =
+                    client().post(path(name) + "?" + copies.parameter(), Json.bytes(new AdditionDocument(amount, id)));
+            show(response, AddedDocument.class, (added, out) -> out.println(added.value()));
+            return 0;
+        }
+    }
+
+    @Command(name = "get", description = "Print the value of a counter.")
+    static final class Get extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the counter.")
+        private String name = "";
+
+        @Mixin
+        private ProofOptions proofs = new ProofOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().get(path(name) + "?" + proofs.parameter());
+            verify(Json.read(response, CounterDocument.class));
+            show(response, CounterDocument.class, (counter, out) -> out.println(counter.value()));
+            proofs.report(this);
+            return 0;
+        }
+
+        private void verify(CounterDocument found) {
+            if (found.additions() == 0 && found.value().signum() == 0) {
+                return; // absence cannot be proved
+            }
+            if (found.proofs() != null && found.proofs().size() < found.parts()) {
+                throw new Failure(
+                        Failure.NEGATIVE,
+                        "NOT PROVED: a response holds only " + found.proofs().size() + " of the " + found.parts()
+                                + " parts");
+            }
+            proofs.check(
+                    ValueKind.COUNTER,
+                    name,
+                    found,
+                    found.proofs(),
+                    parts -> CounterDocument.of(name, Counter.of(parts), found.proofs()));
+        }
+    }
+
+    @Command(name = "watch", description = "Print the value and then each new one, until interrupted.")
+    static final class Watch extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the counter.")
+        private String name = "";
+
+        @Mixin
+        private WatchOptions watch = new WatchOptions();
+
+        @Override
+        public Integer call() throws IOException {
+            return watch.follow(
+                    this,
+                    path(name) + "/watch",
+                    CounterDocument.class,
+                    counter -> counter.value().toString());
+        }
+    }
+}
