@@ -14,6 +14,7 @@ import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.Swarm;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
