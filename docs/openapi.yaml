@@ -1689,6 +1689,186 @@ paths:
           description: "`watchers`: Too many watches."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/counters:
+    get:
+      operationId: getCounters
+      summary: "Lists the names of the counters, in order."
+      parameters:
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValueNames"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/counters/{counter}:
+    get:
+      operationId: getCountersByCounter
+      summary: Reads a counter. An unused name has the value 0.
+      parameters:
+        - name: counter
+          in: path
+          required: true
+          description: The name of the counter. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: proof
+          in: query
+          required: false
+          description: "Whether to include each signed part, with its proof against the swarm root."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Counter"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postCountersByCounter
+      summary: Adds a positive or negative amount to a counter.
+      parameters:
+        - name: counter
+          in: path
+          required: true
+          description: The name of the counter. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Addition"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Added"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind. `overflow`: The counter would overflow. `id-reused`: The id has been used."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `counters`: A limit of counters is reached."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/counters/{counter}/watch:
+    get:
+      operationId: getCountersByCounterWatch
+      summary: "Watches a counter, as server-sent events."
+      parameters:
+        - name: counter
+          in: path
+          required: true
+          description: The name of the counter. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: value
+                  description: "The current value, and then each new one."
+                  data:
+                    $ref: "#/components/schemas/Counter"
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/count:
     get:
       operationId: getCount
@@ -5428,6 +5608,35 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    Added:
+      description: The result of an addition.
+      type: object
+      required:
+        - name
+        - value
+        - repeated
+      properties:
+        name:
+          type: string
+          description: the name of the counter
+        value:
+          type: integer
+          description: "its value at this agent, including the addition"
+        repeated:
+          type: boolean
+          description: whether the agent had already counted an addition with this id
+    Addition:
+      description: An addition to a counter.
+      type: object
+      required: []
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: a signed 64-bit integer; 1 if absent
+        id:
+          type: string
+          description: "1 to 256 bytes that identify the addition, so that a retry at the same agent counts once"
     Admission:
       description: "Which members have a passport, as far as one agent knows."
       type: object
@@ -5893,6 +6102,34 @@ components:
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: whom `holders` covers
+    Counter:
+      description: "A counter, as far as additions have reached this agent."
+      type: object
+      required:
+        - name
+        - value
+        - additions
+        - parts
+      properties:
+        name:
+          type: string
+          description: its name
+        value:
+          type: integer
+          description: the sum of all additions. It exceeds 64 bits only if concurrent additions together overflow.
+        additions:
+          type: integer
+          format: int64
+          description: the number of additions
+        parts:
+          type: integer
+          format: int32
+          description: the number of entries that make up the value
+        proofs:
+          type: array
+          items:
+            $ref: "#/components/schemas/Proof"
+          description: "up to 1,000 of those entries; present only if requested"
     Coverage:
       description: The part of the swarm that an answer covers.
       type: object

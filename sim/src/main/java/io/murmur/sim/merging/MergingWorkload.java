@@ -58,7 +58,7 @@ public final class MergingWorkload {
 
     /** Makes one change at a running agent. Returns false if the agent rejected it. It is not retried. */
     public boolean change(int writer, long randomBits) {
-        ValueKind kind = ValueKind.values()[below(ValueKind.values().length, randomBits, KIND)];
+        ValueKind kind = List.of(ValueKind.values()).get(below(ValueKind.values().length, randomBits, KIND));
         String name = kind.name().toLowerCase(Locale.ROOT) + "-" + below(plan.names(), randomBits, NAME);
         boolean[] accepted = new boolean[1];
         swarm.command(
@@ -111,7 +111,7 @@ public final class MergingWorkload {
     }
 
     private static long number(long randomBits) {
-        return below(2 * NUMBER_MAX, randomBits, NUMBER) - NUMBER_MAX;
+        return (long) below(2 * NUMBER_MAX, randomBits, NUMBER) - NUMBER_MAX;
     }
 
     private static int below(int bound, long randomBits, long draw) {

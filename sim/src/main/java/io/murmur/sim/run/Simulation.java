@@ -267,7 +267,7 @@ public final class Simulation {
         boolean injected = injector.inject();
         boolean wrote = writers.write();
         boolean published = operations != null && operations.start(tracker.first());
-        if (writers.merging().agentsWrote() || injected || wrote || published) {
+        if (injected || wrote || published) {
             disturbed = swarm.rounds();
         }
         if (wrote && !writing) {
@@ -280,6 +280,9 @@ public final class Simulation {
         swarm.settle();
         checkers.checkCheap(view); // the commands above count towards the previous interval
         swarm.advance();
+        if (writers.merging().agentsWrote()) {
+            disturbed = swarm.rounds();
+        }
         wallNanos += System.nanoTime() - wall;
         cpuNanos += swarm.counters().cpuNanos() - cpu;
     }

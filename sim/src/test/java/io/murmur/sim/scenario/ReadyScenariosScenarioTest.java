@@ -26,6 +26,7 @@ class ReadyScenariosScenarioTest {
             "tree-labelled-regions",
             "tree-distant-regions",
             "tree-halves",
+            "tree-values-merge",
             "one-liar",
             "a-third-colludes",
             "tree-one-liar",

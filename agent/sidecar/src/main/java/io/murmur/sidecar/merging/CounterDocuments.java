@@ -18,7 +18,7 @@ public final class CounterDocuments {
      * @param value the sum of all additions. It exceeds 64 bits only if concurrent additions together overflow.
      * @param additions the number of additions
      * @param parts the number of entries that make up the value
-     * @param proofs up to 1,000 of those entries; present only with {@code proof}
+     * @param proofs up to 1,000 of those entries; present only if requested
      */
     public record CounterDocument(
             String name,

@@ -170,6 +170,7 @@ final class OpenApi {
             default ->
                 switch ("{" + name + "}") {
                     case "{key}" -> "The key. A `/` in it may be literal or encoded as `%2F`.";
+                    case "{counter}" -> "The name of the counter. A `/` in it may be literal or encoded as `%2F`.";
                     case "{question}" -> "The id of the question, or a unique prefix of it.";
                     case "{service}" -> "The name of the service.";
                     case "{session}" -> "The id of the session.";
