@@ -146,9 +146,7 @@ final class Features {
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
         Watches watches = add(new Watches(node, feed, keys));
-        MergingRequests merging = new MergingRequests(node, entries, signals);
-        add(new MergingRoutes(merging, watches));
-        add(new CounterRoutes(merging, watches));
+        startMerging(new MergingRequests(node, entries, signals), watches);
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
@@ -181,6 +179,11 @@ final class Features {
         }
         handlers.start(node, tags.inbox(node), signals);
         return new Handles(operations, services, registrations, dns, ledger);
+    }
+
+    private void startMerging(MergingRequests requests, Watches watches) {
+        add(new MergingRoutes(requests, watches));
+        add(new CounterRoutes(requests, watches));
     }
 
     private @Nullable LedgerHost startLedger(
