@@ -2,8 +2,8 @@ package io.murmur.sidecar.bench;
 
 import io.murmur.hierarchical.merging.counter.Counter;
 import io.murmur.sidecar.http.Requests;
-import java.net.Socket;
 import java.io.BufferedInputStream;
+import java.net.Socket;
 
 /** Compares the rate of additions to a counter with that of plain writes, over HTTP at one agent, in alternating turns. */
 final class CounterRace {
@@ -15,7 +15,9 @@ final class CounterRace {
     private CounterRace() {}
 
     static void measure(int agents, int turnSeconds) throws IOException {
-        List<byte[]> writes = IntStream.range(0, KEYS).mapToObj(key -> request("PUT /v1/entries/key-" + key, "12345678")).toList();
+        List<byte[]> writes = IntStream.range(0, KEYS)
+                .mapToObj(key -> request("PUT /v1/entries/key-" + key, "12345678"))
+                .toList();
         List<byte[]> additions = List.of(request("POST /v1/counters/jobs", "{\"amount\":1}"));
         try (TestSwarm swarm = new TestSwarm()) {
             IntStream.range(0, agents).forEach(_ -> swarm.start());
@@ -28,11 +30,17 @@ final class CounterRace {
                 acknowledged += added;
                 if (turn >= 0) {
                     ratios.add((double) added / written);
-                    System.out.printf("counter: %d plain writes, %d additions a second%n", written / turnSeconds, added / turnSeconds);
+                    System.out.printf(
+                            "counter: %d plain writes, %d additions a second%n",
+                            written / turnSeconds, added / turnSeconds);
                 }
             }
             Collections.sort(ratios);
-            System.out.printf(Locale.ROOT, "counter: %d agents, median: %.2f times the rate of plain writes%n", agents, ratios.get(TURNS / 2));
+            System.out.printf(
+                    Locale.ROOT,
+                    "counter: %d agents, median: %.2f times the rate of plain writes%n",
+                    agents,
+                    ratios.get(TURNS / 2));
             long expected = acknowledged;
             Eventually.until(() -> swarm.agents().stream().allMatch(agent -> value(agent) == expected));
             System.out.printf("counter: every agent reads the %d acknowledged additions%n", expected);
@@ -44,7 +52,8 @@ final class CounterRace {
     }
 
     private static byte[] request(String target, String body) {
-        return (target + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII);
+        return (target + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Keeps one request in flight on each connection, and returns the number that succeeded. */

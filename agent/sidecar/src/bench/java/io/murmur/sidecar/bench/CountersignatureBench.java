@@ -41,19 +41,36 @@ import org.openjdk.jmh.annotations.Warmup;
 public class CountersignatureBench {
 
     private final Hasher hasher = new Hasher();
-    private final List<OwnerKey> identities = Stream.generate(() -> OwnerKey.generate(new SecureRandom(), hasher)).limit(7).toList();
+    private final List<OwnerKey> identities = Stream.generate(() -> OwnerKey.generate(new SecureRandom(), hasher))
+            .limit(7)
+            .toList();
     private final Epoch epoch = Epoch.named(
-            null, 0, Hash.ZERO, WeightRule.STAKE,
-            identities.stream().map(each -> new Nominee(each.publicKey(), 1, Long.toString(each.id()))).toList(), hasher);
+            null,
+            0,
+            Hash.ZERO,
+            WeightRule.STAKE,
+            identities.stream()
+                    .map(each -> new Nominee(each.publicKey(), 1, Long.toString(each.id())))
+                    .toList(),
+            hasher);
     private final List<PostQuantumKey> keys = identities.stream()
             .sorted(Comparator.comparingInt(each -> epoch.voter(each.publicKey())))
             .map(PostQuantumKey::new)
             .toList();
     private final Attestation attestation = new Attestation(
-            epoch.hash(), 0, keys.stream().map(key -> Countersignature.fingerprint(key.publicKey(), hasher)).toList(), Bytes.NONE, Bytes.NONE);
+            epoch.hash(),
+            0,
+            keys.stream()
+                    .map(key -> Countersignature.fingerprint(key.publicKey(), hasher))
+                    .toList(),
+            Bytes.NONE,
+            Bytes.NONE);
     private final Block block = Block.of(0, 0, Hash.ZERO, 0, List.of(), VoterReport.NONE, Hash.ZERO, hasher);
     private final List<Countersignature> five = IntStream.range(0, 5)
-            .mapToObj(voter -> new Countersignature(voter, keys.get(voter).publicKey(), keys.get(voter).sign(Countersignature.subject(epoch, block, hasher))))
+            .mapToObj(voter -> new Countersignature(
+                    voter,
+                    keys.get(voter).publicKey(),
+                    keys.get(voter).sign(Countersignature.subject(epoch, block, hasher))))
             .toList();
     private final CountersignatureCheck check = new CountersignatureCheck(new VoteSignatures(), MlDsa::verify, hasher);
     private long signed;
