@@ -2,8 +2,20 @@ package io.murmur.sidecar.bench;
 
 import io.murmur.hierarchical.merging.counter.Counter;
 import io.murmur.sidecar.http.Requests;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Compares the rate of additions to a counter with that of plain writes, over HTTP at one agent, in alternating turns. */
 final class CounterRace {

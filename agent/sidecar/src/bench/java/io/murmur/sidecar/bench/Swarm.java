@@ -105,7 +105,11 @@ final class Swarm implements AutoCloseable {
                         1,
                         "",
                         "",
-                        Config.Admission.KEY));
+                        Config.Admission.KEY,
+                        "",
+                        "",
+                        "",
+                        ""));
         nodes.add(Node.start(
                 config,
                 keyring,
