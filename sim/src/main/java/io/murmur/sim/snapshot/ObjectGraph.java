@@ -37,6 +37,7 @@ public final class ObjectGraph {
         references = new References(parts);
         kryo = new Codecs(references);
         kryo.setAutoReset(false);
+        kryo.setOptimizedGenerics(false); // it infers the wrong class when a generic type is nested in itself
         kryo.setRegistrationRequired(false);
         kryo.setInstantiatorStrategy(new Instantiation());
         SerializerFactory.FieldSerializerFactory fields = new SerializerFactory.FieldSerializerFactory();
