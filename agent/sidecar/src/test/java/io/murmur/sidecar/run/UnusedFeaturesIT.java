@@ -1,10 +1,9 @@
-package io.murmur.sidecar.ledger;
+package io.murmur.sidecar.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Ports;
@@ -19,12 +18,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WithoutLedgerIT {
+class UnusedFeaturesIT {
     private static final Pattern LEDGER_CLASS = Pattern.compile(
             "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Members|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
+    /** The libraries for a census, for distinct counts, and for post-quantum signatures. */
+    private static final Pattern LIBRARY_CLASS =
+            Pattern.compile("^(supranational|com\\.dynatrace|sun\\.security\\.provider\\.ML_DSA)");
+
     @Test
-    void anAgentWithoutTheLedgerLoadsNoneOfItsClasses(@TempDir Path folder) throws Exception {
+    void aPlainAgentLoadsNeitherTheLedgerNorTheLibrariesOfOtherFeatures(@TempDir Path folder) throws Exception {
         String api = "127.0.0.1:" + Ports.free(1).getFirst();
         Map<String, String> settings = Map.of(
                 "MURMUR_SECURITY_KEYS",
@@ -42,6 +45,9 @@ class WithoutLedgerIT {
         List<String> loaded = Files.readAllLines(folder.resolve("classes"));
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith(Sidecar.class.getName())));
         assertEquals(
-                List.of(), loaded.stream().filter(LEDGER_CLASS.asPredicate()).toList());
+                List.of(),
+                loaded.stream()
+                        .filter(LEDGER_CLASS.asPredicate().or(LIBRARY_CLASS.asPredicate()))
+                        .toList());
     }
 }
