@@ -275,6 +275,14 @@ groups:
         annotations:
           summary: "{{ $value }} agents in swarm {{ $labels.murmur_swarm_name }} report that the voters cannot decide."
           description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
+      - alert: MurmurCensusUnavailable
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"census\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has an invalid roll, or cannot load the library that signs ballots."
+          description: "`./murmur health` on this agent shows the cause. Replace the file in `security.roll`, or install libstdc++."
       - alert: MurmurEnrolmentFails
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"enrolment\"}) > 0"
         for: 5m

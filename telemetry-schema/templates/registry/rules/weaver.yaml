@@ -323,7 +323,14 @@ params:
       description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
       more: "If they are permanently lost, see [after a lost quorum](../guides/voting.md#after-a-lost-quorum)."
 
-    # One week, like the warning in the agent's log. Agents without security.passport have no such series.
+    - alert: MurmurCensusUnavailable
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="census"}) > 0
+      for: 5m
+      severity: warning
+      summary: "Agent AGENT has an invalid roll, or cannot load the library that signs ballots."
+      description: "`./murmur health` on this agent shows the cause. Replace the file in `security.roll`, or install libstdc++."
+      more: "See [the census](../guides/census.md#the-roll)."
+
     - alert: MurmurEnrolmentFails
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="enrolment"}) > 0
       for: 5m
@@ -332,6 +339,7 @@ params:
       description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
       more: "See [enrolment](enrolment.md#when-it-fails)."
 
+    # One week, like the warning in the agent's log. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds
       expr: max by (AGENT) (murmur.passport.remaining) < 604800
       for: 1m
