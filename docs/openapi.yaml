@@ -5633,7 +5633,7 @@ components:
         amount:
           type: integer
           format: int64
-          description: a signed 64-bit integer; 1 if absent
+          description: a signed 64-bit integer; required
         id:
           type: string
           description: "1 to 256 bytes that identify the addition, so that a retry at the same agent counts once"
@@ -5805,6 +5805,7 @@ components:
         - text
         - choices
         - missing
+        - hasCounts
         - roll
         - mayAnswer
         - counted
@@ -5835,6 +5836,9 @@ components:
           type: integer
           format: int64
           description: the weight that the asker has not counted
+        hasCounts:
+          type: boolean
+          description: "whether this agent knows of counted answers. While a census is open, only its asker does"
         roll:
           $ref: "#/components/schemas/Roll"
           description: the roll that the question names
@@ -5846,7 +5850,7 @@ components:
           description: this agent's answer; absent if it has not answered
         counted:
           type: boolean
-          description: whether this agent has the asker's receipt for its answer
+          description: whether this agent has received the asker's receipt for its answer since it started
         endMillis:
           type: integer
           format: int64

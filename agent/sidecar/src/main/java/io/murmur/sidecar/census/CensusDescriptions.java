@@ -43,6 +43,7 @@ final class CensusDescriptions {
                         .toList(),
                 result.stage() == CensusResult.Stage.CERTIFIED ? names.get(result.leading() - 1) : null,
                 result.missing(view.question().roll()),
+                result.voters() > 0,
                 describe(view.question().roll()),
                 mayAnswer(view),
                 view.choice() == 0 ? null : names.get(view.choice() - 1),

@@ -19,10 +19,11 @@ public final class CensusDocuments {
      * @param choices the choices in the order of their numbers, each with the weight that the asker has counted
      * @param choice the winning choice; present only if the status is {@code decided}
      * @param missing the weight that the asker has not counted
+     * @param hasCounts whether this agent knows of counted answers. While a census is open, only its asker does
      * @param roll the roll that the question names
      * @param mayAnswer whether the census is open, this agent has its place on the roll, and it has not answered
      * @param answer this agent's answer; absent if it has not answered
-     * @param counted whether this agent has the asker's receipt for its answer
+     * @param counted whether this agent has received the asker's receipt for its answer since it started
      * @param endMillis the deadline for answers, in milliseconds since the Unix epoch
      * @param author the id of the agent that asks, counts and keeps the certificate
      */
@@ -34,6 +35,7 @@ public final class CensusDocuments {
             List<ChoiceDocument> choices,
             @Nullable String choice,
             long missing,
+            boolean hasCounts,
             RollDocument roll,
             boolean mayAnswer,
             @Nullable String answer,

@@ -173,8 +173,9 @@ final class CensusRequests {
         Optional<CensusCertificate> certificate = Entries.await(
                 node.census((censuses, _) -> Optional.ofNullable(censuses.certificate(census.id())), _ -> false));
         if (certificate.isEmpty()) {
-            throw new ApiException(Problem.notFound(
-                    "only agent " + Encodings.hex(census.question().asker()) + ", which asked, has the certificate"));
+            String asker = Encodings.hex(census.question().asker());
+            throw new ApiException(Problem.notFound("only agent " + asker
+                    + ", which asked, has the certificate; `murmur members --id " + asker + "` finds it"));
         }
         return new CertificateDocument(SwarmFile.CENSUS.text(certificate.get()));
     }

@@ -36,7 +36,7 @@ public final class CounterDocuments {
     /**
      * An addition to a counter.
      *
-     * @param amount a signed 64-bit integer; 1 if absent
+     * @param amount a signed 64-bit integer; required
      * @param id 1 to 256 bytes that identify the addition, so that a retry at the same agent counts once
      */
     public record AdditionDocument(

@@ -119,7 +119,7 @@ public final class CounterRoutes implements Feature {
         AdditionDocument addition = addition(request.body());
         int copies = request.number(Parameter.COPIES);
         Duration within = request.duration(Parameter.WITHIN);
-        AddedDocument added = add(name, Objects.requireNonNullElse(addition.amount(), 1L), addition.id());
+        AddedDocument added = add(name, Objects.requireNonNull(addition.amount()), addition.id());
         try {
             if (node.config().store().sync() == Config.Sync.ALWAYS) {
                 Entries.await(node.flushCounters());
@@ -138,6 +138,9 @@ public final class CounterRoutes implements Feature {
     private static AdditionDocument addition(byte[] body) throws ApiException {
         try {
             AdditionDocument addition = Json.readStrictly(body, AdditionDocument.class);
+            if (addition.amount() == null) {
+                throw new ApiException(Problem.badRequest("the body needs an amount, as in {\"amount\": 1}"));
+            }
             String id = addition.id();
             if (id != null && (id.isEmpty() || id.getBytes(StandardCharsets.UTF_8).length > ID_BYTES_MAX)) {
                 throw new ApiException(Problem.badRequest("an id must have 1 to " + ID_BYTES_MAX + " bytes"));

@@ -99,13 +99,8 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         try {
             return Criteria.parse(request.text(BY)).request(request.number(COUNT), spread, task == null ? "" : task);
         } catch (IllegalArgumentException e) {
-            throw invalidCriteria(String.valueOf(e.getMessage()));
+            throw new ApiException(Problem.badRequest("by is invalid: " + e.getMessage()));
         }
-    }
-
-    private static ApiException invalidCriteria(String reason) {
-        return new ApiException(Problem.badRequest(
-                "by must be load, latency or both, or reported numbers, such as load:3,queue:low; " + reason));
     }
 
     private static ApiResponse respond(SelectionRequest wish, Covered<BestQuery.Best> best, View view)
@@ -116,8 +111,8 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
             if (answer.tallies().get(i).count() == 0
                     && answer.candidates() > 0
                     && !best.coverage().partial()) {
-                throw invalidCriteria("no candidate reports a number named '"
-                        + wish.preferences().get(i).name() + "'");
+                throw new ApiException(Problem.badRequest("no candidate reports a number named '"
+                        + wish.preferences().get(i).name() + "'; " + Criteria.SYNTAX));
             }
         }
         List<ChosenDocument> chosen =

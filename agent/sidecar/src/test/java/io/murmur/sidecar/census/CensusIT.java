@@ -2,6 +2,7 @@ package io.murmur.sidecar.census;
 
 import static io.murmur.sidecar.roll.TestRoll.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.census.CensusDocuments.CensusDocument;
 import io.murmur.sidecar.health.Trouble;
@@ -116,6 +117,7 @@ class CensusIT extends InBothTopologies {
         CensusDocument census = Json.read(succeed(3, "decisions", id, "--wait=10s", "--json"), CensusDocument.class);
         assertEquals("no-quorum", census.status());
         assertEquals(1, census.missing());
+        assertTrue(census.hasCounts());
         refused(
                 0,
                 "no choice can reach a quorum any more",
@@ -129,6 +131,7 @@ class CensusIT extends InBothTopologies {
     private void cancel() {
         String id = propose("never mind");
         refused(1, "can cancel it", "cancel", id);
+        assertContains(succeed(1, "census", "list", "--json"), "\"hasCounts\":false");
         succeed(0, "cancel", id);
         assertContains(succeed(1, "decisions", id, "--wait=10s"), "never mind: cancelled");
         assertContains(succeed(1, "census", "watch", "--count=1"), "never mind: cancelled");

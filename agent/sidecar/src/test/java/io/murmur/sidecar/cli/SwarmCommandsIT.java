@@ -65,7 +65,7 @@ class SwarmCommandsIT {
         assertTrue(run(1, 0, "choose", "2", "--where", "role=db").contains("\nben "));
         assertTrue(run(0, 0, "choose", "--zone", "us").contains("\ncleo "));
         run(1, 0, "choose", "--by", "beauty");
-        assertTrue(err.contains("by must be load, latency or both"), err);
+        assertTrue(err.contains("a criterion is load, latency or NAME"), err);
         run(1, 0, "choose", "0");
         assertTrue(err.contains("count must be a number from 1 to 100"), err);
     }

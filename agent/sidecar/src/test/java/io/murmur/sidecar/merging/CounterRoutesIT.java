@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What one agent promises about a counter. */
 class CounterRoutesIT {
     private static final int BURST = 50;
+    private static final String ONE = "{\"amount\": 1}";
 
     private final TestSwarm swarm = new TestSwarm();
 
@@ -44,7 +45,7 @@ class CounterRoutesIT {
 
     private static void burst(Sidecar agent) throws Exception {
         for (int i = 0; i < BURST; i++) {
-            assertEquals(200, add(agent, "jobs", "{}").statusCode());
+            assertEquals(200, add(agent, "jobs", ONE).statusCode());
         }
     }
 
@@ -56,7 +57,7 @@ class CounterRoutesIT {
     void aReadIncludesEveryAcknowledgedAddition() throws Exception {
         Sidecar agent = swarm.start();
         for (int i = 1; i <= BURST; i++) {
-            add(agent, "jobs", "{}");
+            add(agent, "jobs", ONE);
             assertEquals(i, value(agent));
         }
     }
@@ -68,11 +69,18 @@ class CounterRoutesIT {
         Requests.to(agent).put("/v1/sets/blocked/elements/a", "");
         assertProblem(409, add(agent, "jobs", "{\"amount\": 6, \"id\": \"a\"}"));
         assertProblem(409, add(agent, "jobs", "{\"amount\": " + Long.MAX_VALUE + "}"));
-        assertProblem(409, add(agent, "blocked", "{}"));
+        assertProblem(409, add(agent, "blocked", ONE));
         assertProblem(409, Requests.to(agent).get("/v1/counters/blocked"));
-        assertProblem(400, add(agent, "a%0Ab", "{}"));
+        assertProblem(400, add(agent, "a%0Ab", ONE));
         for (String body : List.of(
-                "", "3", "{\"amount\": 0.5}", "{\"amount\": 9223372036854775808}", "{\"by\": 1}", "{\"id\": \"\"}")) {
+                "",
+                "3",
+                "{\"amount\": 0.5}",
+                "{\"amount\": 9223372036854775808}",
+                "{\"by\": 1}",
+                "{}",
+                "{\"amount\": null}",
+                "{\"amount\": 1, \"id\": \"\"}")) {
             assertProblem(400, add(agent, "jobs", body));
         }
         assertEquals(5, value(agent));
@@ -81,12 +89,13 @@ class CounterRoutesIT {
     @Test
     void withSyncACrashLosesNoAdditionAndNoId() throws Exception {
         Sidecar agent = start("sync: always, interval: 1m");
-        add(agent, "jobs", "{\"id\": \"a\"}");
+        add(agent, "jobs", "{\"amount\": 1, \"id\": \"a\"}");
         burst(agent);
         agent.node().kill();
         swarm.stop(agent);
         Sidecar restarted = start("sync: always");
-        assertTrue(add(restarted, "jobs", "{\"id\": \"a\"}").body().contains("\"repeated\":true"));
+        assertTrue(
+                add(restarted, "jobs", "{\"amount\": 1, \"id\": \"a\"}").body().contains("\"repeated\":true"));
         assertEquals(BURST + 1, value(restarted));
     }
 

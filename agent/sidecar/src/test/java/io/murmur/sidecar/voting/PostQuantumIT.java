@@ -47,6 +47,13 @@ class PostQuantumIT {
                     "verify", file, "--authority=" + folder.resolve("authority-pq.pub"), "--post-quantum");
             assertTrue(verdict.contains("security  post-quantum"), verdict);
 
+            assertTrue(
+                    verdict.lines()
+                                    .filter(line -> line.matches("- .*ML-DSA-87"))
+                                    .count()
+                            >= 3,
+                    verdict);
+
             if (topology == Topology.FLAT) {
                 swarm.kill(2);
                 swarm.kill(3);

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param preferences those of reported numbers
  */
 public record Criteria(SortedMap<Criterion, Integer> weights, List<Preference> preferences) {
+    public static final String SYNTAX = "a criterion is load, latency or NAME[:WEIGHT][:high|:low|:WORST..BEST]";
+
     private static final Pattern COMMA = Pattern.compile("(?<!\\\\),");
     private static final Pattern TERM = Pattern.compile(
             "(?<name>.+?)(:(?<weight>\\d{1,9}))?(:(?<direction>high|low)|:(?<worst>[-+.\\deE]+?)\\.\\.(?<best>[-+.\\deE]+))?");
@@ -40,7 +42,7 @@ public record Criteria(SortedMap<Criterion, Integer> weights, List<Preference> p
         for (String part : text == null ? new String[0] : COMMA.split(text, -1)) {
             Matcher term = TERM.matcher(part.strip().replace("\\,", ","));
             if (part.length() > TERM_CHARS_MAX || !term.matches()) {
-                throw new IllegalArgumentException("a criterion is NAME[:WEIGHT][:high|:low|:WORST..BEST]");
+                throw new IllegalArgumentException(SYNTAX);
             }
             String name = term.group("name");
             int weight = term.group("weight") == null ? 1 : Integer.parseInt(term.group("weight"));

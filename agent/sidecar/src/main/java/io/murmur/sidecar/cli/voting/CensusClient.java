@@ -123,7 +123,7 @@ record CensusClient(ApiCommand command) {
     }
 
     private static String weights(CensusDocument census) {
-        return census.missing() == census.roll().weight() ? "none known" : VotingText.weights(census.choices());
+        return census.hasCounts() ? VotingText.weights(census.choices()) : "none known";
     }
 
     private static String answer(CensusDocument census) {

@@ -48,7 +48,7 @@ record PostQuantumVerifier(Bytes authority, @Nullable Bytes postQuantumAuthority
             Map<Bytes, String> names) {
         if (!SwarmFile.COUNTERSIGNATURES.matches(file)) {
             return postQuantumAuthority == null
-                    ? VerifyResult.accepted(accepted, names, "absent")
+                    ? VerifyResult.accepted(accepted, names, "absent", null)
                     : VerifyResult.rejected(
                             "classical_only",
                             "it is classical only: save it with `murmur decisions ID --out FILE --post-quantum`");
@@ -60,7 +60,7 @@ record PostQuantumVerifier(Bytes authority, @Nullable Bytes postQuantumAuthority
             return VerifyResult.rejected(RejectionReason.UNREADABLE, String.valueOf(e.getMessage()));
         }
         if (postQuantumAuthority == null) {
-            return VerifyResult.accepted(accepted, names, "unchecked");
+            return VerifyResult.accepted(accepted, names, "unchecked", null);
         }
         Flaw flaw = new CountersignatureCheck(new VoteSignatures(), MlDsa::verify, new Hasher())
                 .verify(accepted.decision(), given, authority, postQuantumAuthority);
@@ -68,7 +68,7 @@ record PostQuantumVerifier(Bytes authority, @Nullable Bytes postQuantumAuthority
             return VerifyResult.rejected(flaw.name().toLowerCase(Locale.ROOT), explain(flaw));
         }
         return current == null || CertificateCheck.isByPresentVoters(accepted.decision(), given.signers(), current)
-                ? VerifyResult.accepted(accepted, names, "verified")
+                ? VerifyResult.accepted(accepted, names, "verified", given.signers())
                 : VerifyResult.rejected(
                         RejectionReason.FORMER_VOTERS,
                         "former voters countersigned it, and the current ones may have decided otherwise");

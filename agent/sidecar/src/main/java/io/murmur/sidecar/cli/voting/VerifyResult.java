@@ -68,13 +68,15 @@ record VerifyResult(
      *
      * @param answer its choice, if one was counted
      * @param signed whether it signed the result
+     * @param countersigned whether it countersigned the result; absent unless countersignatures were verified
      */
     record Voter(
             String id,
             @Nullable String name,
             int weight,
             @Nullable String answer,
-            boolean signed) {}
+            boolean signed,
+            @Nullable Boolean countersigned) {}
 
     static VerifyResult rejected(RejectionReason why, String message) {
         return rejected(why.name().toLowerCase(Locale.ROOT), message);
@@ -92,7 +94,12 @@ record VerifyResult(
         return new VerifyResult(true, null, null, null, liar);
     }
 
-    static VerifyResult accepted(Verification.Accepted found, Map<Bytes, String> names, String postQuantum) {
+    /** Describes a valid result. {@code countersigners} is null unless their signatures were verified. */
+    static VerifyResult accepted(
+            Verification.Accepted found,
+            Map<Bytes, String> names,
+            String postQuantum,
+            @Nullable List<Integer> countersigners) {
         Epoch epoch = found.decision().trail().end();
         Question question = found.question();
         QuestionResult result = found.result();
@@ -107,7 +114,8 @@ record VerifyResult(
                             names.get(voter.key()),
                             voter.weight(),
                             choice(question, result.answer(number)),
-                            signed.contains(number));
+                            signed.contains(number),
+                            countersigners == null ? null : countersigners.contains(number));
                 })
                 .toList();
         VoterSet all = epoch.voterSet();
@@ -157,9 +165,19 @@ record VerifyResult(
                     voter.id,
                     Integer.toString(voter.weight),
                     voter.answer == null ? "-" : Display.line(voter.answer),
-                    voter.signed ? "yes" : "-");
+                    signatures(voter));
         }
         table.print(out);
+    }
+
+    private static String signatures(Voter voter) {
+        if (voter.countersigned == null) {
+            return voter.signed ? "yes" : "-";
+        }
+        if (voter.countersigned) {
+            return voter.signed ? "Ed25519, ML-DSA-87" : "ML-DSA-87";
+        }
+        return voter.signed ? "Ed25519" : "-";
     }
 
     private static String security(Decision decided) {
