@@ -34,8 +34,8 @@ import org.openjdk.jmh.annotations.Warmup;
 /** Measures the check of a block's countersignatures by 5 of 7 voters, from their encoded keys, and one signature. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
+@Warmup(iterations = 10, time = 1)
+@Measurement(iterations = 10, time = 1)
 @Fork(1)
 @State(Scope.Thread)
 public class CountersignatureBench {
