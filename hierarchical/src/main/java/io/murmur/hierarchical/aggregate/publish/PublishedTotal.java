@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param total signed by the leader, and without a proof
  */
 public record PublishedTotal(Definition definition, long gatheredMillis, Coverage coverage, Total total) {
-    /** The leader rewrites an unchanged result this often, so that readers can tell it from an abandoned one. */
+    /** The leader republishes an unchanged result this often, so that readers can detect a stale one. */
     private static final long HEARTBEAT_MILLIS = 30_000;
 
     /** A result has expired once it is this old. */
