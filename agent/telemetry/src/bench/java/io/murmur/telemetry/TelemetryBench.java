@@ -2,7 +2,7 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.wire.CreationContext;
-import io.murmur.telemetry.metric.Tally;
+import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -42,10 +42,10 @@ public class TelemetryBench {
             .setTracerProvider(
                     SdkTracerProvider.builder().setIdGenerator(new DerivedIds()).build())
             .build();
-    private final Tally tally = new Tally();
+    private final EventCounts counts = new EventCounts();
     private final Telemetry off = Telemetry.of(sdk, SpanPolicy.off(), 1);
     private final Telemetry all = Telemetry.of(sdk, SpanPolicy.all(), 1);
-    private final TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, tally);
+    private final TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, counts);
     private final Spans unsampled = new Spans(sdk.getTracer("bench"), SpanPolicy.share(1e-12), 1);
     private final Event traced = new Event.EntryApplied(
             EventSamples.entry(3, 6), 9, 4, 1_000_000, new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4));
@@ -82,7 +82,7 @@ public class TelemetryBench {
     @Benchmark
     public Object counted() {
         Event event = event();
-        tally.count(event);
+        counts.count(event);
         return event;
     }
 

@@ -17,6 +17,7 @@ import io.murmur.telemetry.metric.Counters;
 import io.murmur.telemetry.metric.DecisionGauges;
 import io.murmur.telemetry.metric.Distributions;
 import io.murmur.telemetry.metric.EmptyHistograms;
+import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.Histograms;
@@ -24,7 +25,6 @@ import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.PassportGauge;
 import io.murmur.telemetry.metric.SdkHistograms;
 import io.murmur.telemetry.metric.SwarmGauges;
-import io.murmur.telemetry.metric.Tally;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.trace.EntrySpans;
 import io.murmur.telemetry.trace.FollowSettings;
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Telemetry implements AutoCloseable {
-    private final Tally tally;
+    private final EventCounts counts;
     private final TraceAdmission admission;
     private final QuestionTraces questions = new QuestionTraces();
     private final EntrySpans entries = new EntrySpans();
@@ -76,7 +76,7 @@ public final class Telemetry implements AutoCloseable {
             PatternSignals patterns,
             Spans spans,
             ChangeLogger changeLogger) {
-        Shared(OpenTelemetry openTelemetry, MetricSet set, List<Tally> tallies, SpanPolicy policy, long seed) {
+        Shared(OpenTelemetry openTelemetry, MetricSet set, List<EventCounts> perThread, SpanPolicy policy, long seed) {
             Tracer tracer = Instrumentation.tracer(openTelemetry);
             Logger logger = openTelemetry
                     .getLogsBridge()
@@ -85,7 +85,7 @@ public final class Telemetry implements AutoCloseable {
                     .build();
             Meter meter = Instrumentation.meter(openTelemetry);
             this(
-                    new Counters(meter, set, tallies),
+                    new Counters(meter, set, perThread),
                     new Gauges(meter),
                     new ApplicationMetrics(meter),
                     new SwarmGauges(meter),
@@ -98,8 +98,8 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
-    private Telemetry(Tally tally, TraceAdmission admission, Histograms histograms, Shared shared) {
-        this.tally = tally;
+    private Telemetry(EventCounts counts, TraceAdmission admission, Histograms histograms, Shared shared) {
+        this.counts = counts;
         this.admission = admission;
         this.distributions = new Distributions(histograms);
         this.shared = shared;
@@ -146,10 +146,10 @@ public final class Telemetry implements AutoCloseable {
             SpanPolicy policy,
             FollowSettings following,
             long seed) {
-        Tally tally = new Tally();
-        Shared shared = new Shared(openTelemetry, set, List.of(tally), policy, seed);
+        EventCounts counts = new EventCounts();
+        Shared shared = new Shared(openTelemetry, set, List.of(counts), policy, seed);
         SdkHistograms histograms = new SdkHistograms(Instrumentation.meter(openTelemetry), set, emptyHistograms);
-        return new Telemetry(tally, new TraceAdmission(following, tally), histograms, shared);
+        return new Telemetry(counts, new TraceAdmission(following, counts), histograms, shared);
     }
 
     /**
@@ -160,12 +160,13 @@ public final class Telemetry implements AutoCloseable {
     public static List<Telemetry> forThreads(
             ThreadHistograms histograms, OpenTelemetry openTelemetry, SpanPolicy policy, long seed) {
         List<Buckets> buckets = histograms.threads();
-        List<Tally> tallies = Stream.generate(Tally::new).limit(buckets.size()).toList();
-        Shared shared = new Shared(openTelemetry, MetricSet.ALL, tallies, policy, seed);
-        return IntStream.range(0, tallies.size())
+        List<EventCounts> perThread =
+                Stream.generate(EventCounts::new).limit(buckets.size()).toList();
+        Shared shared = new Shared(openTelemetry, MetricSet.ALL, perThread, policy, seed);
+        return IntStream.range(0, perThread.size())
                 .mapToObj(thread -> new Telemetry(
-                        tallies.get(thread),
-                        new TraceAdmission(FollowSettings.NONE, tallies.get(thread)),
+                        perThread.get(thread),
+                        new TraceAdmission(FollowSettings.NONE, perThread.get(thread)),
                         buckets.get(thread),
                         shared))
                 .toList();
@@ -194,9 +195,9 @@ public final class Telemetry implements AutoCloseable {
     }
 
     private void recordMetricsAndLog(long nowNanos, Event event, Context span) {
-        tally.count(event);
+        counts.count(event);
         if (span.equals(Context.root())) {
-            tally.withoutSpan();
+            counts.withoutSpan();
         }
         distributions.record(event, span);
         shared.changeLogger().emit(nowNanos, event, span);
@@ -219,9 +220,9 @@ public final class Telemetry implements AutoCloseable {
         return admission.startWrite(parent, agent, nowNanos);
     }
 
-    /** Returns the tally, to which the host adds its datagram and byte counts. */
-    public Tally tally() {
-        return tally;
+    /** Returns the event counts, to which the host adds its datagrams and bytes. */
+    public EventCounts counts() {
+        return counts;
     }
 
     EntrySpans entrySpans() {

@@ -3,7 +3,7 @@
  *
  * <p>Start with {@link io.murmur.telemetry.Telemetry}, which handles one event at a time:
  * <ul>
- * <li>{@link io.murmur.telemetry.metric.Tally} counts it in a plain array, which
+ * <li>{@link io.murmur.telemetry.metric.EventCounts} counts it in a plain array, which
  *     {@link io.murmur.telemetry.metric.Counters} reads at each collection. This is cheap enough for a million
  *     simulated agents.
  * <li>{@link io.murmur.telemetry.metric.Distributions} records its duration.

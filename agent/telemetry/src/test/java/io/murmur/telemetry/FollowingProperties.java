@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.wire.CreationContext;
-import io.murmur.telemetry.metric.Tally;
+import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -52,8 +52,8 @@ class FollowingProperties {
             @ForAll @DoubleRange(max = 50) double perSecond,
             @ForAll @IntRange(min = 1, max = 20_000) int perSecondForged) {
         SeededRandom random = new SeededRandom(seed);
-        Tally tally = new Tally();
-        TraceAdmission admission = new TraceAdmission(new FollowSettings(share, perSecond, 4), tally);
+        EventCounts counts = new EventCounts();
+        TraceAdmission admission = new TraceAdmission(new FollowSettings(share, perSecond, 4), counts);
         List<Long> followed = new ArrayList<>();
         long now = START;
         for (int i = 0; i < 3_000; i++) {
@@ -78,7 +78,7 @@ class FollowingProperties {
     void forgedFlagsCannotUseUpTheApplicationsRate(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 30) int perSecond) {
         SeededRandom random = new SeededRandom(seed);
-        TraceAdmission admission = new TraceAdmission(new FollowSettings(1, perSecond, 4), new Tally());
+        TraceAdmission admission = new TraceAdmission(new FollowSettings(1, perSecond, 4), new EventCounts());
         for (int i = 0; i < 1_000; i++) {
             admission.follows(forged(random), START);
         }
@@ -102,7 +102,7 @@ class FollowingProperties {
                 .setIdGenerator(new DerivedIds())
                 .addSpanProcessor(SimpleSpanProcessor.create(spans))
                 .build();
-        TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, new Tally());
+        TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, new EventCounts());
         Spans recorder = new Spans(provider.get("test"), SpanPolicy.all(), seed);
         for (int i = 0; i < 100; i++) {
             Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(random));

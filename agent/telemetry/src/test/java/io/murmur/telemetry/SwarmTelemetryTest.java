@@ -12,8 +12,8 @@ import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.metric.Cells;
 import io.murmur.telemetry.metric.Counters;
+import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.MetricSet;
-import io.murmur.telemetry.metric.Tally;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.vocabulary.Instrumentation;
@@ -54,16 +54,16 @@ class SwarmTelemetryTest {
         Event unknown = new Event.Extended() {};
         try (Telemetry telemetry = recording(List.of(unknown))) {
             assertEquals(0, countedCells(unknown));
-            assertEquals(1, telemetry.tally().operationsWithoutSpan());
+            assertEquals(1, telemetry.counts().operationsWithoutSpan());
             assertEquals(List.of(), live.events());
         }
     }
 
     private static long countedCells(Event event) {
-        Tally tally = new Tally();
-        tally.count(event);
+        EventCounts counts = new EventCounts();
+        counts.count(event);
         return IntStream.range(0, Cells.COUNT)
-                .filter(cell -> tally.read(cell) > 0)
+                .filter(cell -> counts.read(cell) > 0)
                 .count();
     }
 
@@ -119,10 +119,10 @@ class SwarmTelemetryTest {
 
     @Test
     void theBasicSetHasOnlyTheOutcomesOfGathersThatOccurred() {
-        Tally tally = new Tally();
-        try (Counters _ = new Counters(Instrumentation.meter(live.openTelemetry()), MetricSet.BASIC, List.of(tally))) {
+        EventCounts counts = new EventCounts();
+        try (Counters _ = new Counters(Instrumentation.meter(live.openTelemetry()), MetricSet.BASIC, List.of(counts))) {
             assertEquals(List.of(), points(MurmurMetrics.GATHERS));
-            tally.count(SwarmSamples.gather(SwarmSamples.queries().getFirst(), Gathered.Outcome.THROTTLED));
+            counts.count(SwarmSamples.gather(SwarmSamples.queries().getFirst(), Gathered.Outcome.THROTTLED));
             assertEquals(1, points(MurmurMetrics.GATHERS).size());
             assertEquals(Map.of("throttled", 1L), counted(MurmurMetrics.GATHERS));
         }

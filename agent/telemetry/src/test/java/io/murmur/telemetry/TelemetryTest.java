@@ -32,10 +32,10 @@ import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.AgentSnapshotTest;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.Cells;
+import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.OutcomeCounts;
-import io.murmur.telemetry.metric.Tally;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
@@ -87,7 +87,7 @@ class TelemetryTest {
             EventSamples.endings().forEach(event -> telemetry.record(AGENT, NOW, event));
 
             assertEquals(List.of(), live.spans());
-            assertEquals(2, telemetry.tally().operationsWithoutSpan());
+            assertEquals(2, telemetry.counts().operationsWithoutSpan());
         }
     }
 
@@ -114,10 +114,10 @@ class TelemetryTest {
     @Test
     void everyEventOfTheHierarchyIsCountedUnderItsOwnName() {
         for (Event event : TreeSamples.all()) {
-            Tally tally = new Tally();
-            tally.count(event);
+            EventCounts counts = new EventCounts();
+            counts.count(event);
             long counted = IntStream.range(0, Cells.COUNT)
-                    .filter(cell -> tally.read(cell) > 0)
+                    .filter(cell -> counts.read(cell) > 0)
                     .count();
             assertTrue(counted > 0, event + " is in no metric");
         }
@@ -174,7 +174,7 @@ class TelemetryTest {
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
 
             assertEquals(TreeSamples.all().size(), live.spans().size());
-            assertEquals(0, telemetry.tally().operationsWithoutSpan());
+            assertEquals(0, telemetry.counts().operationsWithoutSpan());
             Set<String> exported = live.events().stream()
                     .map(event -> event.getSpanContext().getSpanId())
                     .collect(Collectors.toSet());
@@ -228,11 +228,11 @@ class TelemetryTest {
                 onceEach(ServiceHealth.class), onceEach(HandlerOutcome.class), onceEach(DnsOutcome.class)));
         telemetry.observePatterns(() -> patterns);
         patterns.forEach(pattern -> telemetry.patternDetected(NOW, pattern));
-        telemetry.tally().sent(100);
-        telemetry.tally().received(200);
+        telemetry.counts().sent(100);
+        telemetry.counts().received(200);
         for (Loss loss : Loss.values()) {
-            telemetry.tally().unsent(loss);
-            telemetry.tally().dropped(50, loss);
+            telemetry.counts().unsent(loss);
+            telemetry.counts().dropped(50, loss);
         }
         AgentSnapshot.Group group = new AgentSnapshot.Group(9, true, List.of(new AgentSnapshot.Term(0, 9, 4)));
         List<Member> dead = List.of(AgentSnapshotTest.member(3, Status.DEAD));
@@ -250,7 +250,7 @@ class TelemetryTest {
             List<Event> events = EventSamples.all();
             events.forEach(event -> telemetry.record(AGENT, NOW, event));
 
-            assertEquals(events.size(), telemetry.tally().operations());
+            assertEquals(events.size(), telemetry.counts().operations());
             assertEquals(events.size(), live.spans().size());
         }
     }

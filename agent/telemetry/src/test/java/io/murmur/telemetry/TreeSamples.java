@@ -3,7 +3,7 @@ package io.murmur.telemetry;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.election.ElectionRejection;
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.group.Headcount;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
 import io.murmur.hierarchical.tree.Descriptor;
@@ -54,8 +54,8 @@ final class TreeSamples {
                 new TreeEvent.Listed(1, GROUP, false),
                 new TreeEvent.Vanished(1, GROUP),
                 new TreeEvent.Abandoned(1, GROUP),
-                new TreeEvent.Counted(7, new Census(1, 1, whole)),
-                new TreeEvent.Counted(7, new Census(1, 0, whole)),
+                new TreeEvent.Counted(7, new Headcount(1, 1, whole)),
+                new TreeEvent.Counted(7, new Headcount(1, 0, whole)),
                 new TreeEvent.CountTimedOut(7),
                 new TreeEvent.Referred(3)));
         for (TreeEvent.Reason reason : TreeEvent.Reason.values()) {

@@ -14,7 +14,7 @@ import io.murmur.protocol.wire.RecordWriter;
  * @param millis when it signed, in Unix milliseconds
  * @param agents the live agents that its inputs cover, whether or not they report
  * @param partial whether it knew that its share lacks agents
- * @param inputs the root of its inputs, and their tally
+ * @param inputs the root of its inputs, and their stats
  * @param summary the hash of the summary that it passed on
  * @param signature from {@link Host#sign}
  */
@@ -33,7 +33,7 @@ public record Step(
     SumNode leaf(Definition definition, Hasher hasher) {
         RecordWriter to = new RecordWriter().u8(STATEMENT_TAG).text(definition.name());
         definition.shape().write(to);
-        return new SumNode(SumNode.hash(writeUnsigned(to), hasher), inputs.tally());
+        return new SumNode(SumNode.hash(writeUnsigned(to), hasher), inputs.stats());
     }
 
     Step signed(Bytes newSignature) {

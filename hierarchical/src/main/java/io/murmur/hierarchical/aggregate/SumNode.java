@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.aggregate;
 
 import io.murmur.hierarchical.summary.Reading;
-import io.murmur.hierarchical.summary.Tally;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -11,20 +11,20 @@ import io.murmur.protocol.wire.RecordWriter;
 import java.util.List;
 
 /**
- * A node of a Merkle sum tree. Its hash covers the tallies of its children, so a path to the root shows that a leaf was
+ * A node of a Merkle sum tree. Its hash covers the stats of its children, so a path to the root shows that a leaf was
  * counted, not merely listed.
  *
  * @param hash of a leaf: the content hash of an agent's entry, or the statement of a {@link Step}
  */
-public record SumNode(Hash hash, Tally tally) {
+public record SumNode(Hash hash, Stats stats) {
     /** The root of no leaves. */
-    static final SumNode EMPTY = new SumNode(Hash.ZERO, Tally.NONE);
+    static final SumNode EMPTY = new SumNode(Hash.ZERO, Stats.NONE);
 
     private static final int TAG = 0;
 
     /** Returns the leaf of an agent's reading. A text counts as 0. */
     static SumNode of(Entry entry, Reading reading) {
-        return new SumNode(entry.contentHash(), Tally.of(reading.text() ? 0 : reading.value()));
+        return new SumNode(entry.contentHash(), Stats.of(reading.text() ? 0 : reading.value()));
     }
 
     /** Returns the parent of two nodes. They are ordered by hash, so a path needs no directions. */
@@ -33,7 +33,7 @@ public record SumNode(Hash hash, Tally tally) {
         RecordWriter to = new RecordWriter().u8(TAG);
         (first ? this : sibling).write(to);
         (first ? sibling : this).write(to);
-        return new SumNode(hash(to, hasher), tally.plus(sibling.tally));
+        return new SumNode(hash(to, hasher), stats.plus(sibling.stats));
     }
 
     /**
@@ -61,10 +61,10 @@ public record SumNode(Hash hash, Tally tally) {
     }
 
     void write(RecordWriter to) {
-        tally.write(to.hash(hash));
+        stats.write(to.hash(hash));
     }
 
     static SumNode read(RecordReader from) {
-        return new SumNode(from.hash(), Tally.read(from));
+        return new SumNode(from.hash(), Stats.read(from));
     }
 }

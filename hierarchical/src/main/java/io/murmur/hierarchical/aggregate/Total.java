@@ -93,7 +93,7 @@ public record Total(
                 local.nowMillis(),
                 agents,
                 partial,
-                new SumNode(root, summary.tally()),
+                new SumNode(root, summary.stats()),
                 Step.hash(summary, hasher),
                 Bytes.NONE);
         SumNode leaf = unsigned.leaf(definition, hasher);

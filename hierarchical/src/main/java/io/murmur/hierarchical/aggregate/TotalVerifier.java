@@ -51,7 +51,7 @@ public record TotalVerifier(Definition definition, Hasher hasher, Signatures sig
             return new Verdict.Invalid("the total is not signed");
         }
         if (!top.summary().equals(Step.hash(total.summary(), hasher))
-                || !top.inputs().tally().equals(total.summary().tally())) {
+                || !top.inputs().stats().equals(total.summary().stats())) {
             return new Verdict.Invalid("the figures are not those that the last step signed");
         }
         ReadingProof proof = total.proof();
@@ -94,7 +94,7 @@ public record TotalVerifier(Definition definition, Hasher hasher, Signatures sig
     }
 
     private @Nullable String fault(Step step) {
-        if (step.inputs().tally().count() > step.agents()) {
+        if (step.inputs().stats().count() > step.agents()) {
             return "counts more values than agents";
         }
         boolean signed = signatures.isSigned(step.leaf(definition, hasher).hash(), step.signer(), step.signature());

@@ -27,7 +27,7 @@ public sealed interface TreeEvent extends Event.Extended {
     record Abandoned(int level, long group) implements TreeEvent {}
 
     /** A count request completed, with a full or partial result. */
-    record Counted(int number, Census census) implements TreeEvent {}
+    record Counted(int number, Headcount headcount) implements TreeEvent {}
 
     /** A count request received no response. */
     record CountTimedOut(int number) implements TreeEvent {}

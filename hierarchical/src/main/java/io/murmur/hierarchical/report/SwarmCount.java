@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.report;
 
 import io.murmur.hierarchical.TimerKinds;
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.group.Headcount;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
@@ -53,10 +53,10 @@ public final class SwarmCount {
     private static final class PendingCount {
         private final List<Long> queried = new ArrayList<>(ATTEMPTS);
         private int attempts;
-        private @Nullable Census best;
+        private @Nullable Headcount best;
 
-        void retainBest(Census census) {
-            best = best == null || census.beats(best) ? census : best;
+        void retainBest(Headcount headcount) {
+            best = best == null || headcount.beats(best) ? headcount : best;
         }
     }
 
@@ -100,7 +100,7 @@ public final class SwarmCount {
         if (pending == null) {
             return; // already completed
         }
-        Census own = own();
+        Headcount own = own();
         if (own != null && accept(number, pending, own)) {
             return;
         }
@@ -140,17 +140,18 @@ public final class SwarmCount {
     }
 
     /** Records a result, and completes the request if it covers the entire swarm. Returns whether it did. */
-    private boolean accept(int number, PendingCount pending, Census census) {
-        pending.retainBest(census);
-        if (!census.partial()) {
-            close(number, census);
+    private boolean accept(int number, PendingCount pending, Headcount headcount) {
+        pending.retainBest(headcount);
+        if (!headcount.partial()) {
+            close(number, headcount);
         }
-        return !census.partial();
+        return !headcount.partial();
     }
 
-    private void close(int number, @Nullable Census census) {
+    private void close(int number, @Nullable Headcount headcount) {
         open.remove(number);
-        local.observe(census == null ? new TreeEvent.CountTimedOut(number) : new TreeEvent.Counted(number, census));
+        local.observe(
+                headcount == null ? new TreeEvent.CountTimedOut(number) : new TreeEvent.Counted(number, headcount));
     }
 
     /** Handles a response. */
@@ -165,7 +166,7 @@ public final class SwarmCount {
         } else {
             int height = Math.max(counted.height(), groups.tree().top());
             Summary clamped = summary.clampedTo(local.nowMillis());
-            accept(counted.number(), pending, new Census(height, counted.reach(), clamped));
+            accept(counted.number(), pending, new Headcount(height, counted.reach(), clamped));
         }
     }
 
@@ -189,7 +190,7 @@ public final class SwarmCount {
         if (!requesters.tryAcquire(from) || !responses.tryAcquire()) {
             return;
         }
-        Census own = own();
+        Headcount own = own();
         LocalGroup highest = groups.at(groups.highest());
         Contact leader = highest == null ? null : highest.leader();
         if (leader != null) {
@@ -202,8 +203,8 @@ public final class SwarmCount {
         }
     }
 
-    /** Returns the census of the highest group in which this agent holds the leader lease, or null. */
-    private @Nullable Census own() {
+    /** Returns the headcount of the highest group in which this agent holds the leader lease, or null. */
+    private @Nullable Headcount own() {
         int level = 0;
         for (LocalGroup membership = groups.at(0);
                 membership != null && membership.acts();
@@ -214,7 +215,7 @@ public final class SwarmCount {
             return null;
         }
         Summary summary = summaries.of(level - 1);
-        return new Census(
+        return new Headcount(
                 Math.max(level - 1, groups.tree().top()), level - 1, summary.plusMissing(omitsAgents(summary) ? 1 : 0));
     }
 

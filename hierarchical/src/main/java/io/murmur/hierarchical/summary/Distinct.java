@@ -70,9 +70,9 @@ record Distinct(List<Long> hashes, Bytes registers) implements Sketch {
         hashes.forEach(to::u64);
     }
 
-    static Distinct read(Tally tally, RecordReader from) {
+    static Distinct read(Stats stats, RecordReader from) {
         int size = from.u8();
-        from.check(size <= Math.min(EXACT_MAX + 1, tally.count()) && (size > 0 || tally.count() == 0));
+        from.check(size <= Math.min(EXACT_MAX + 1, stats.count()) && (size > 0 || stats.count() == 0));
         if (size > EXACT_MAX) {
             return new Distinct(List.of(), from.bytes(REGISTER_BYTES));
         }

@@ -109,7 +109,7 @@ record Histogram(int level, List<Bucket> buckets) implements Sketch {
         }
     }
 
-    static Histogram read(Tally tally, RecordReader from) {
+    static Histogram read(Stats stats, RecordReader from) {
         int level = from.u8();
         int size = from.u16();
         long next = (short) from.u16();
@@ -124,12 +124,12 @@ record Histogram(int level, List<Bucket> buckets) implements Sketch {
             count += word >> 1;
         }
         Histogram histogram = new Histogram(level, List.copyOf(buckets));
-        from.check(count == tally.count() && histogram.fits());
+        from.check(count == stats.count() && histogram.fits());
         from.check(
                 buckets.isEmpty()
                         ? level == 0
-                        : buckets.getFirst().index == index(tally.min(), level)
-                                && buckets.getLast().index == index(tally.max(), level));
+                        : buckets.getFirst().index == index(stats.min(), level)
+                                && buckets.getLast().index == index(stats.max(), level));
         return histogram;
     }
 

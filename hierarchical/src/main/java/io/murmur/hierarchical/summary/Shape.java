@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What a summary holds besides its {@link Tally}.
+ * What a summary holds besides its {@link Stats}.
  *
  * @param k the length of a top list, 1 to {@value #K_MAX}; 0 for other kinds
  */
@@ -27,7 +27,7 @@ public record Shape(Kind kind, int k) {
         HISTOGRAM,
         /** The count of distinct numbers. */
         DISTINCT,
-        /** The count of distinct texts. Only the count of the tally has a meaning. */
+        /** The count of distinct texts. Of the stats, only the count has a meaning. */
         TEXT
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sketch null if the shape is plain
  */
-public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
+public record Summary(Shape shape, Stats stats, @Nullable Sketch sketch) {
     /** The longest encoding. */
     public static final int BYTES_MAX = 900;
 
@@ -23,10 +23,10 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
         List<Sample> accepted = samples.stream()
                 .filter(sample -> shape.accepts(sample.reading()))
                 .toList();
-        Tally tally = Tally.NONE;
+        Stats stats = Stats.NONE;
         for (Sample sample : accepted) {
-            tally = tally.plus(
-                    Tally.of(sample.reading().text() ? 0 : sample.reading().value()));
+            stats = stats.plus(
+                    Stats.of(sample.reading().text() ? 0 : sample.reading().value()));
         }
         Sketch sketch = switch (shape.kind()) {
             case PLAIN -> null;
@@ -34,7 +34,7 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
             case HISTOGRAM -> Histogram.of(accepted);
             case DISTINCT, TEXT -> Distinct.of(accepted);
         };
-        return new Summary(shape, tally, sketch);
+        return new Summary(shape, stats, sketch);
     }
 
     /**
@@ -47,8 +47,8 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
         if (!shape.equals(other.shape)) {
             throw new IllegalArgumentException("cannot merge " + shape + " with " + other.shape);
         }
-        if (!tally.canAdd(other.tally)) {
-            return tally.count() <= other.tally.count() ? this : other;
+        if (!stats.canAdd(other.stats)) {
+            return stats.count() <= other.stats.count() ? this : other;
         }
         Sketch theirs = other.sketch;
         Sketch both = sketch == null || theirs == null
@@ -58,7 +58,7 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
                     case Histogram histogram -> histogram.merge((Histogram) theirs);
                     case Distinct distinct -> distinct.merge((Distinct) theirs);
                 };
-        return new Summary(shape, tally.plus(other.tally), both);
+        return new Summary(shape, stats.plus(other.stats), both);
     }
 
     /**
@@ -66,20 +66,20 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
      * Returns 0 without numbers or without a histogram.
      */
     public long quantile(double q) {
-        if (!(sketch instanceof Histogram histogram) || tally.count() == 0) {
+        if (!(sketch instanceof Histogram histogram) || stats.count() == 0) {
             return 0;
         }
         // without the margin, 0.07 * 100 rounds up to 8
-        long rank = (long) Math.ceil(q * tally.count() - 1e-6);
-        if (rank <= 1 || rank >= tally.count()) {
-            return rank <= 1 ? tally.min() : tally.max();
+        long rank = (long) Math.ceil(q * stats.count() - 1e-6);
+        if (rank <= 1 || rank >= stats.count()) {
+            return rank <= 1 ? stats.min() : stats.max();
         }
-        return Math.clamp(histogram.valueAt(rank), tally.min(), tally.max());
+        return Math.clamp(histogram.valueAt(rank), stats.min(), stats.max());
     }
 
     /** Estimates how many of the readings differ. Returns 0 unless the shape counts them. */
     public long distinct() {
-        return sketch instanceof Distinct distinct ? Math.min(distinct.estimate(), tally.count()) : 0;
+        return sketch instanceof Distinct distinct ? Math.min(distinct.estimate(), stats.count()) : 0;
     }
 
     /** Returns the highest numbers, highest first. Returns none unless the shape lists them. */
@@ -94,7 +94,7 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
 
     /** Writes this summary without its shape. */
     public void write(RecordWriter to) {
-        tally.write(to);
+        stats.write(to);
         if (sketch != null) {
             sketch.write(to);
         }
@@ -102,14 +102,14 @@ public record Summary(Shape shape, Tally tally, @Nullable Sketch sketch) {
 
     /** Reads a summary. One that contradicts itself fails the reader's check. */
     public static Summary read(Shape shape, RecordReader from) {
-        Tally tally = Tally.read(from);
-        from.check(shape.kind() != Shape.Kind.TEXT || (tally.min() == 0 && tally.max() == 0));
+        Stats stats = Stats.read(from);
+        from.check(shape.kind() != Shape.Kind.TEXT || (stats.min() == 0 && stats.max() == 0));
         Sketch sketch = switch (shape.kind()) {
             case PLAIN -> null;
-            case TOP -> Top.read(shape.k(), tally, from);
-            case HISTOGRAM -> Histogram.read(tally, from);
-            case DISTINCT, TEXT -> Distinct.read(tally, from);
+            case TOP -> Top.read(shape.k(), stats, from);
+            case HISTOGRAM -> Histogram.read(stats, from);
+            case DISTINCT, TEXT -> Distinct.read(stats, from);
         };
-        return new Summary(shape, tally, sketch);
+        return new Summary(shape, stats, sketch);
     }
 }

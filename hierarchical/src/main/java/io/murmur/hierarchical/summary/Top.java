@@ -31,14 +31,14 @@ record Top(List<Sample> samples) implements Sketch {
         samples.forEach(sample -> to.u64(sample.agent()).u64(sample.reading().value()));
     }
 
-    static Top read(int k, Tally tally, RecordReader from) {
+    static Top read(int k, Stats stats, RecordReader from) {
         List<Sample> samples =
-                from.list(Math.min(k, tally.count()), in -> new Sample(in.u64(), Reading.ofMillionths(in.u64())));
+                from.list(Math.min(k, stats.count()), in -> new Sample(in.u64(), Reading.ofMillionths(in.u64())));
         Top top = new Top(samples);
         from.check(top.equals(of(k, samples.stream())));
         from.check(samples.isEmpty()
-                || (samples.getFirst().reading().value() == tally.max()
-                        && samples.getLast().reading().value() >= tally.min()));
+                || (samples.getFirst().reading().value() == stats.max()
+                        && samples.getLast().reading().value() >= stats.min()));
         return top;
     }
 }

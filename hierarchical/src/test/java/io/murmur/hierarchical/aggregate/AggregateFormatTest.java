@@ -10,7 +10,7 @@ import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.summary.Reading;
 import io.murmur.hierarchical.summary.Sample;
 import io.murmur.hierarchical.summary.Shape;
-import io.murmur.hierarchical.summary.Tally;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
@@ -77,7 +77,7 @@ class AggregateFormatTest {
         byte[] value = HEX.parseHex(RESULT.replace("\n", ""));
         PublishedTotal found = requireNonNull(find(value));
         assertEquals(Coverage.ofGroup(2), found.coverage());
-        assertEquals(Tally.of(-7).plus(Tally.of(12)), found.total().summary().tally());
+        assertEquals(Stats.of(-7).plus(Stats.of(12)), found.total().summary().stats());
         assertEquals(
                 new TotalVerifier.Verdict.Valid(new Sample(Swarm.member(1).id(), Reading.ofMillionths(12))),
                 ReportingTree.verifier(DEFINITION).verify(found.total()));

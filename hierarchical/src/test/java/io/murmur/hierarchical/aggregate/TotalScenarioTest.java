@@ -16,8 +16,8 @@ import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.summary.Reading;
 import io.murmur.hierarchical.summary.Sample;
 import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.hierarchical.summary.Summary;
-import io.murmur.hierarchical.summary.Tally;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.agent.Agent;
@@ -91,8 +91,8 @@ class TotalScenarioTest {
     void aSignerCannotListAReadingWithoutCountingIt() {
         Total honest = proving(3);
         Step step = requireNonNull(honest.step());
-        Tally tally = honest.summary().tally();
-        Tally less = new Tally(tally.count(), tally.sum().subtract(BigInteger.ONE), tally.min(), tally.max());
+        Stats stats = honest.summary().stats();
+        Stats less = new Stats(stats.count(), stats.sum().subtract(BigInteger.ONE), stats.min(), stats.max());
         Summary summary = new Summary(Shape.PLAIN, less, null);
         Step unsigned = new Step(
                 step.signer(),
@@ -138,7 +138,7 @@ class TotalScenarioTest {
         Gathered<Total> result = tree.gather(tree.leading(0).getFirst(), new AggregateQuery(PLAIN, 0));
         assertEquals(1, result.coverage().missingGroups());
         assertEquals(
-                result.coverage().agents(), result.answer().summary().tally().count());
+                result.coverage().agents(), result.answer().summary().stats().count());
         assertTrue(requireNonNull(result.answer().step()).partial());
         assertInstanceOf(Verdict.Valid.class, verifier.verify(result.answer()));
     }
@@ -164,7 +164,7 @@ class TotalScenarioTest {
         agents.swarm.crash(victim);
         assertTrue(agents.swarm.until(() -> Swarm.status(mate, victim) == Status.DEAD, 20 * Swarm.SECOND));
         Total group = Total.of(PLAIN, mate.roster(), tree.hierarchy(leader).facts(), 0);
-        assertEquals(mate.roster().live(), group.summary().tally().count());
+        assertEquals(mate.roster().live(), group.summary().stats().count());
         agents.swarm.run(20 * Swarm.SECOND);
         int asker = tree.leading(0).getFirst();
         assertEquals(
@@ -181,7 +181,7 @@ class TotalScenarioTest {
                 tree.gather(asker, new AggregateQuery(PLAIN, 0))
                         .answer()
                         .summary()
-                        .tally()
+                        .stats()
                         .count());
         Definition texts = new Definition(ReportingTree.NAME, Shape.TEXT, false);
         long id = Swarm.member(asker).id();

@@ -73,16 +73,16 @@ class SummaryProperties {
         for (int i = 0; i < 10; i++) {
             summary = summary.merge(summary);
         }
-        assertTrue(summary.tally().count() > 1_000_000);
+        assertTrue(summary.stats().count() > 1_000_000);
         assertTrue(summary.error() < 0.05);
     }
 
     @Example
     void sumsAreExactBeyond64Bits() {
-        Tally tally = Summary.of(Shape.PLAIN, samples(Shape.PLAIN, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, -1))
-                .tally();
-        assertEquals(new BigInteger("27670116110564327420"), tally.sum());
-        assertEquals(6_917_529_027_641_081_855L, tally.mean());
+        Stats stats = Summary.of(Shape.PLAIN, samples(Shape.PLAIN, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, -1))
+                .stats();
+        assertEquals(new BigInteger("27670116110564327420"), stats.sum());
+        assertEquals(6_917_529_027_641_081_855L, stats.mean());
     }
 
     @Example
@@ -109,8 +109,8 @@ class SummaryProperties {
     @Example
     void readingsOfTheWrongKindAreSkipped() {
         List<Sample> samples = List.of(new Sample(1, Reading.ofText("größe/7 %")), new Sample(2, Reading.parse("4")));
-        assertEquals(Tally.of(4_000_000), Summary.of(Shape.PLAIN, samples).tally());
-        assertEquals(Tally.of(0), Summary.of(Shape.TEXT, samples).tally());
+        assertEquals(Stats.of(4_000_000), Summary.of(Shape.PLAIN, samples).stats());
+        assertEquals(Stats.of(0), Summary.of(Shape.TEXT, samples).stats());
     }
 
     @Property(tries = 40, seed = "3")
@@ -127,11 +127,11 @@ class SummaryProperties {
                     Summary both = honest.merge(forged).merge(forged);
                     assertEquals(both, decode(shape, encode(both)));
                     assertTrue(both.distinct() >= 0L
-                            && both.distinct() <= (long) both.tally().count());
+                            && both.distinct() <= (long) both.stats().count());
                     long median = both.quantile(0.5);
                     assertTrue(!shape.equals(Shape.HISTOGRAM)
-                            || (median >= both.tally().min()
-                                    && median <= both.tally().max()));
+                            || (median >= both.stats().min()
+                                    && median <= both.stats().max()));
                 }
             }
         }
@@ -149,7 +149,7 @@ class SummaryProperties {
     @Example
     void aSumThatTheExtremesRuleOutIsRejected() {
         assertNull(decode(
-                Shape.PLAIN, encode(new Summary(Shape.PLAIN, new Tally(3, BigInteger.valueOf(12), 1, 5), null))));
+                Shape.PLAIN, encode(new Summary(Shape.PLAIN, new Stats(3, BigInteger.valueOf(12), 1, 5), null))));
     }
 
     @Example

@@ -6,8 +6,8 @@ import io.murmur.hierarchical.aggregate.TotalVerifier;
 import io.murmur.hierarchical.aggregate.TotalVerifier.Verdict;
 import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.hierarchical.summary.Summary;
-import io.murmur.hierarchical.summary.Tally;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactPlan;
@@ -43,17 +43,17 @@ final class AggregateJudge {
     String judge(AggregateQuery query, Total total, long asked, Judgement to) {
         int number = FactPlan.readingNumber(query.definition().name());
         Summary summary = total.summary();
-        Tally tally = summary.tally();
+        Stats stats = summary.stats();
         long[] sorted = IntStream.range(0, truth.capacity())
                 .filter(truth::isLive)
                 .mapToLong(agent -> values.latest(agent, number))
                 .sorted()
                 .toArray();
         long sum = LongStream.of(sorted).sum();
-        boolean exact = tally.count() == sorted.length && tally.sum().equals(BigInteger.valueOf(sum));
-        to.count("values", tally.count(), truth.count(asked, _ -> true));
-        to.compare(exact, exact || isPossible(tally.sum(), number, asked, to), "the sum is " + Reading.decimal(sum));
-        return String.format(Locale.ROOT, "%,d values with the sum %s", tally.count(), Reading.decimal(tally.sum()))
+        boolean exact = stats.count() == sorted.length && stats.sum().equals(BigInteger.valueOf(sum));
+        to.count("values", stats.count(), truth.count(asked, _ -> true));
+        to.compare(exact, exact || isPossible(stats.sum(), number, asked, to), "the sum is " + Reading.decimal(sum));
+        return String.format(Locale.ROOT, "%,d values with the sum %s", stats.count(), Reading.decimal(stats.sum()))
                 + (exact && sorted.length > 0 ? sketch(summary, sorted, to) : "")
                 + proof(query, total, asked, to);
     }
@@ -82,7 +82,7 @@ final class AggregateJudge {
     /** Checks the other figures of a summary whose count and sum are exact. */
     private static String sketch(Summary summary, long[] sorted, Judgement to) {
         to.require(
-                summary.tally().min() == sorted[0] && summary.tally().max() == sorted[sorted.length - 1],
+                summary.stats().min() == sorted[0] && summary.stats().max() == sorted[sorted.length - 1],
                 "the extremes differ");
         return switch (summary.shape().kind()) {
             case PLAIN, TEXT -> "";

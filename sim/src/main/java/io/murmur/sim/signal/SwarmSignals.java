@@ -6,7 +6,7 @@ import io.murmur.sim.engine.Population;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
-import io.murmur.telemetry.metric.Tally;
+import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.List;
@@ -83,8 +83,8 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
         return new TracingResult(
                 selection.mode(),
                 operations,
-                sum(Tally::operations),
-                sum(Tally::operationsWithoutSpan),
+                sum(EventCounts::operations),
+                sum(EventCounts::operationsWithoutSpan),
                 spans.created(),
                 spans.ended(),
                 spans.exported(),
@@ -94,8 +94,8 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
                 Metric.of(reader.metrics()));
     }
 
-    private long sum(ToLongFunction<Tally> count) {
-        return partitions.stream().map(Telemetry::tally).mapToLong(count).sum();
+    private long sum(ToLongFunction<EventCounts> count) {
+        return partitions.stream().map(Telemetry::counts).mapToLong(count).sum();
     }
 
     /** Flushes and shuts down the exporters. */

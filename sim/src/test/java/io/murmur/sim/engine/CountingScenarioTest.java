@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.group.Headcount;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Summary;
@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Any agent can request a census. The response is exact, or states its age and that it is partial. */
+/** Any agent can request a headcount. The response is exact, or states its age and that it is partial. */
 class CountingScenarioTest {
     private static final long SEED = 5;
     private static final int AGENTS = 1_000;
@@ -88,27 +88,27 @@ class CountingScenarioTest {
         return number[0];
     }
 
-    /** Requests a census at an agent. Returns null on a timeout. */
-    private @Nullable Census tryCount(Swarm swarm, int index) {
+    /** Requests a headcount at an agent. Returns null on a timeout. */
+    private @Nullable Headcount tryCount(Swarm swarm, int index) {
         int number = request(swarm, index);
         for (int round = 0; round < ANSWERED && !responses.containsKey(number); round++) {
             swarm.advance();
         }
-        return census(number);
+        return headcount(number);
     }
 
-    private @Nullable Census census(int number) {
+    private @Nullable Headcount headcount(int number) {
         TreeEvent response = Objects.requireNonNull(responses.get(number), "every request completes");
-        return response instanceof TreeEvent.Counted counted ? counted.census() : null;
+        return response instanceof TreeEvent.Counted counted ? counted.headcount() : null;
     }
 
-    private Census count(Swarm swarm, int index) {
+    private Headcount count(Swarm swarm, int index) {
         return Objects.requireNonNull(tryCount(swarm, index), "agent " + index + " got no response");
     }
 
-    private static void assertExact(int agents, Census census, long nowNanos) {
-        Summary summary = census.summary();
-        assertFalse(census.partial(), census.toString());
+    private static void assertExact(int agents, Headcount headcount, long nowNanos) {
+        Summary summary = headcount.summary();
+        assertFalse(headcount.partial(), headcount.toString());
         assertEquals(agents, summary.live());
         assertEquals(agents, summary.holders());
         long ageMillis = nowNanos / NANOS_PER_MILLI - summary.asOfMillis();
@@ -121,12 +121,12 @@ class CountingScenarioTest {
             swarm.command(5, agent -> agent.put(swarm.nowNanos(), new byte[] {1}, new byte[9], Scope.GROUP));
             advance(swarm, REPORTED);
             for (int index : List.of(0, 1, 50, GROUP, GROUP + 1, AGENTS - 1)) {
-                Census census = count(swarm, index);
-                assertExact(AGENTS, census, swarm.nowNanos());
-                assertEquals(AGENTS / GROUP, census.summary().groups());
-                assertEquals(1, census.reach());
-                assertTrue(census.summary().loads() > 0, "heartbeats alone are some load");
-                assertTrue(census.summary().loads() < AGENTS * Summary.LOAD_MAX / 10, "and little");
+                Headcount headcount = count(swarm, index);
+                assertExact(AGENTS, headcount, swarm.nowNanos());
+                assertEquals(AGENTS / GROUP, headcount.summary().groups());
+                assertEquals(1, headcount.reach());
+                assertTrue(headcount.summary().loads() > 0, "heartbeats alone are some load");
+                assertTrue(headcount.summary().loads() < AGENTS * Summary.LOAD_MAX / 10, "and little");
             }
         }
     }
@@ -138,19 +138,20 @@ class CountingScenarioTest {
             long before = root(swarm, 0);
             swarm.put(321, new byte[] {1}, new byte[40]);
             long after = root(swarm, 321);
-            Census census;
+            Headcount headcount;
             int requests = 0;
             do {
-                census = count(swarm, 777);
-                Summary summary = census.summary();
-                assertFalse(census.partial(), census.toString());
+                headcount = count(swarm, 777);
+                Summary summary = headcount.summary();
+                assertFalse(headcount.partial(), headcount.toString());
                 assertEquals(AGENTS, summary.live());
                 assertTrue(summary.root() == before || summary.root() == after);
-                assertTrue(summary.root() == before || summary.holders() <= holders(swarm, after), census.toString());
-                assertTrue(++requests < ANSWERED, "the census never reflects the update");
-            } while (census.summary().root() == before || census.summary().holders() < AGENTS);
+                assertTrue(
+                        summary.root() == before || summary.holders() <= holders(swarm, after), headcount.toString());
+                assertTrue(++requests < ANSWERED, "the headcount never reflects the update");
+            } while (headcount.summary().root() == before || headcount.summary().holders() < AGENTS);
             assertTrue(requests > 1, "the first response predates the write");
-            assertExact(AGENTS, census, swarm.nowNanos());
+            assertExact(AGENTS, headcount, swarm.nowNanos());
         }
     }
 
@@ -183,12 +184,12 @@ class CountingScenarioTest {
             swarm.crash(0);
             int whole = 0;
             for (int round = 0; round < RECOVERED; round += ANSWERED) {
-                Census census = tryCount(swarm, 500 + round);
-                if (census != null && !census.partial()) {
-                    assertTrue(census.summary().live() >= AGENTS - 1, census.toString());
+                Headcount headcount = tryCount(swarm, 500 + round);
+                if (headcount != null && !headcount.partial()) {
+                    assertTrue(headcount.summary().live() >= AGENTS - 1, headcount.toString());
                     whole++;
                 }
-                assertTrue(census == null || census.summary().live() <= AGENTS, String.valueOf(census));
+                assertTrue(headcount == null || headcount.summary().live() <= AGENTS, String.valueOf(headcount));
             }
             assertTrue(whole > 0, "a new leader takes over");
             advance(swarm, RECOVERED);
@@ -202,11 +203,11 @@ class CountingScenarioTest {
             advance(swarm, REPORTED);
             swarm.conditions(swarm.plan().conditions().with(new Cut.Off(new ZoneRange(2 * GROUP, 3 * GROUP))));
             advance(swarm, RECOVERED);
-            Census census = count(swarm, 2 * GROUP + 50);
-            assertTrue(census.partial());
-            assertEquals(0, census.reach());
-            assertEquals(2, census.summary().missing(), "the groups of the unit that it has given up");
-            assertEquals(GROUP, census.summary().live());
+            Headcount headcount = count(swarm, 2 * GROUP + 50);
+            assertTrue(headcount.partial());
+            assertEquals(0, headcount.reach());
+            assertEquals(2, headcount.summary().missing(), "the groups of the unit that it has given up");
+            assertEquals(GROUP, headcount.summary().live());
         }
     }
 
@@ -221,7 +222,7 @@ class CountingScenarioTest {
             assertEquals(3 * GROUP, silent.live());
             assertTrue(ageMillis >= 3_500, "as of " + ageMillis + " ms ago");
             advance(swarm, 2 * REPORTED);
-            Census missed = count(swarm, 50);
+            Headcount missed = count(swarm, 50);
             assertEquals(2 * GROUP, missed.summary().live());
             assertTrue(missed.partial(), "its agents may live");
             advance(swarm, GIVEN_UP);
@@ -249,7 +250,7 @@ class CountingScenarioTest {
             assertEquals(sent, swarm.sent(150), "an unsolicited redirect triggers no request");
             assertNull(responses.get(number));
             advance(swarm, 4);
-            assertExact(3 * GROUP, Objects.requireNonNull(census(number)), swarm.nowNanos());
+            assertExact(3 * GROUP, Objects.requireNonNull(headcount(number)), swarm.nowNanos());
         }
     }
 

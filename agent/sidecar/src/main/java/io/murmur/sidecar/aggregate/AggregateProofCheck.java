@@ -66,8 +66,8 @@ public final class AggregateProofCheck {
                     step.millis(),
                     step.agents(),
                     step.partial(),
-                    step.inputs().tally().count(),
-                    Reading.decimal(step.inputs().tally().sum()));
+                    step.inputs().stats().count(),
+                    Reading.decimal(step.inputs().stats().sum()));
         }
     }
 

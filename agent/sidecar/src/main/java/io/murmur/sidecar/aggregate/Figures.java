@@ -2,8 +2,8 @@ package io.murmur.sidecar.aggregate;
 
 import io.murmur.hierarchical.summary.Reading;
 import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.hierarchical.summary.Summary;
-import io.murmur.hierarchical.summary.Tally;
 import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateFiguresDocument;
 import io.murmur.sidecar.aggregate.AggregateDocuments.QuantileDocument;
 import io.murmur.sidecar.aggregate.AggregateDocuments.TopValueDocument;
@@ -20,14 +20,14 @@ final class Figures {
     /** @param names agents' names by their ids in hexadecimal */
     static AggregateFiguresDocument of(Summary summary, List<Double> quantiles, Map<String, String> names) {
         Shape.Kind kind = summary.shape().kind();
-        Tally tally = summary.tally();
-        boolean numbers = kind != Shape.Kind.TEXT && tally.count() > 0;
+        Stats stats = summary.stats();
+        boolean numbers = kind != Shape.Kind.TEXT && stats.count() > 0;
         return new AggregateFiguresDocument(
-                tally.count(),
-                kind == Shape.Kind.TEXT ? null : Reading.decimal(tally.sum()),
-                numbers ? Reading.decimal(tally.mean()) : null,
-                numbers ? Reading.decimal(tally.min()) : null,
-                numbers ? Reading.decimal(tally.max()) : null,
+                stats.count(),
+                kind == Shape.Kind.TEXT ? null : Reading.decimal(stats.sum()),
+                numbers ? Reading.decimal(stats.mean()) : null,
+                numbers ? Reading.decimal(stats.min()) : null,
+                numbers ? Reading.decimal(stats.max()) : null,
                 kind == Shape.Kind.HISTOGRAM ? quantiles(summary, numbers ? quantiles : List.of()) : null,
                 kind == Shape.Kind.TOP ? top(summary, names) : null,
                 kind == Shape.Kind.DISTINCT || kind == Shape.Kind.TEXT ? summary.distinct() : null,

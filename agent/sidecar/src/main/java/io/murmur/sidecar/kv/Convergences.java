@@ -2,7 +2,7 @@ package io.murmur.sidecar.kv;
 
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.gather.query.HolderQuery;
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.group.Headcount;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -65,7 +65,7 @@ record Convergences(Node node) {
         Counted counted = Entries.await(node.count()
                 .copy()
                 .completeOnTimeout(new Counted.Unanswered(), WITHIN.toNanos(), TimeUnit.NANOSECONDS));
-        return counted instanceof Counted.Answered(Census census)
-                && census.summary().live() <= ASKED_MAX;
+        return counted instanceof Counted.Answered(Headcount headcount)
+                && headcount.summary().live() <= ASKED_MAX;
     }
 }

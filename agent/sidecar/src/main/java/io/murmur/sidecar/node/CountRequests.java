@@ -36,7 +36,7 @@ final class CountRequests implements Observer {
     @Override
     public void event(Event event) {
         switch (event) {
-            case TreeEvent.Counted counted -> complete(counted.number(), new Counted.Answered(counted.census()));
+            case TreeEvent.Counted counted -> complete(counted.number(), new Counted.Answered(counted.headcount()));
             case TreeEvent.CountTimedOut uncounted -> complete(uncounted.number(), new Counted.Unanswered());
             default -> {}
         }

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.node;
 
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.group.Headcount;
 
 /** The result of counting the swarm's agents. */
 public sealed interface Counted {
     /** A leader responded, possibly for only part of the swarm. */
-    record Answered(Census census) implements Counted {}
+    record Answered(Headcount headcount) implements Counted {}
 
     /** No leader responded in time. */
     record Unanswered() implements Counted {}

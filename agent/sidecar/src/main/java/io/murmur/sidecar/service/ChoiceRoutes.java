@@ -106,9 +106,9 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
     private static ApiResponse respond(SelectionRequest wish, Covered<BestQuery.Best> best, View view)
             throws ApiException {
         BestQuery.Best answer = best.answer();
-        for (int i = 0; i < answer.tallies().size(); i++) {
+        for (int i = 0; i < answer.stats().size(); i++) {
             // probably a misspelt name, which must not turn into a random choice
-            if (answer.tallies().get(i).count() == 0
+            if (answer.stats().get(i).count() == 0
                     && answer.candidates() > 0
                     && !best.coverage().partial()) {
                 throw new ApiException(Problem.badRequest("no candidate reports a number named '"

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.swarm;
 
 import io.murmur.hierarchical.gather.query.HolderQuery;
-import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.group.Headcount;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.protocol.merkle.Hasher;
@@ -42,7 +42,7 @@ public record Counts(Node node, Entries entries) {
     private CountDocument document(Counted counted, @Nullable String version, @Nullable Covered<Integer> holders)
             throws ApiException {
         return switch (counted) {
-            case Counted.Answered(Census census) -> tree(census, version, holders);
+            case Counted.Answered(Headcount headcount) -> tree(headcount, version, holders);
             case Counted.Flat _ -> flat(version);
             case Counted.Unanswered _ ->
                 throw new ApiException(
@@ -52,8 +52,8 @@ public record Counts(Node node, Entries entries) {
         };
     }
 
-    private CountDocument tree(Census census, @Nullable String version, @Nullable Covered<Integer> holders) {
-        Summary summary = census.summary();
+    private CountDocument tree(Headcount headcount, @Nullable String version, @Nullable Covered<Integer> holders) {
+        Summary summary = headcount.summary();
         boolean omitsFlat = node.view().legacy().stream().anyMatch(legacy -> legacy.kind() == LegacyEvidence.Kind.FLAT);
         return new CountDocument(
                 summary.live(),
@@ -62,9 +62,9 @@ public record Counts(Node node, Entries entries) {
                 share(summary),
                 load(summary),
                 ageMillis(summary, node),
-                census.partial() || omitsFlat,
-                census.height(),
-                census.reach(),
+                headcount.partial() || omitsFlat,
+                headcount.height(),
+                headcount.reach(),
                 summary.missing(),
                 version,
                 holders == null ? null : holders.answer(),

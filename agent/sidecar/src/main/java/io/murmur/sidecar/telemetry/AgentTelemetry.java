@@ -217,29 +217,29 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
 
     @Override
     public void sent(int bytes) {
-        telemetry.tally().sent(bytes);
+        telemetry.counts().sent(bytes);
     }
 
     @Override
     public void sendDropped(int bytes) {
-        telemetry.tally().unsent(Loss.OVERFLOW);
+        telemetry.counts().unsent(Loss.OVERFLOW);
     }
 
     @Override
     public void receiveDropped(int bytes) {
-        telemetry.tally().dropped(bytes, Loss.OVERFLOW);
+        telemetry.counts().dropped(bytes, Loss.OVERFLOW);
     }
 
     @Override
     public void received(OpenResult opening, int bytes) {
         switch (opening) {
-            case OPENED -> telemetry.tally().received(bytes);
-            case MALFORMED -> telemetry.tally().dropped(bytes, Loss.SHORT);
-            case OTHER_VERSION -> telemetry.tally().dropped(bytes, Loss.OTHER_VERSION);
-            case UNPAIRED -> telemetry.tally().dropped(bytes, Loss.UNPAIRED);
-            case OTHER_KEY -> telemetry.tally().dropped(bytes, Loss.UNKNOWN_KEY);
-            case OTHER_SWARM, FORGED -> telemetry.tally().dropped(bytes, Loss.NOT_AUTHENTIC);
-            case REPLAYED -> telemetry.tally().dropped(bytes, Loss.REPLAYED);
+            case OPENED -> telemetry.counts().received(bytes);
+            case MALFORMED -> telemetry.counts().dropped(bytes, Loss.SHORT);
+            case OTHER_VERSION -> telemetry.counts().dropped(bytes, Loss.OTHER_VERSION);
+            case UNPAIRED -> telemetry.counts().dropped(bytes, Loss.UNPAIRED);
+            case OTHER_KEY -> telemetry.counts().dropped(bytes, Loss.UNKNOWN_KEY);
+            case OTHER_SWARM, FORGED -> telemetry.counts().dropped(bytes, Loss.NOT_AUTHENTIC);
+            case REPLAYED -> telemetry.counts().dropped(bytes, Loss.REPLAYED);
         }
     }
 

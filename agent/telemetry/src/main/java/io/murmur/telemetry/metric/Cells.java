@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The layout of a {@link Tally}: one cell for each series of each counter. A constant is the index of its metric's
+ * The layout of {@link EventCounts}: one cell for each series of each counter. A constant is the index of its metric's
  * first cell. Where the {@link Series} follow an enum, callers add the ordinal.
  */
 public final class Cells {

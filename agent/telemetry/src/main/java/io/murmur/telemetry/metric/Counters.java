@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Exposes tallies as asynchronous counters, which are summed only at collection. Every series is exported from the
+ * Exposes event counts as asynchronous counters, which are summed only at collection. Every series is exported from the
  * start at 0, because a rate would miss the first increment of a series that starts with it. {@link Cells.Presence}
  * has the exceptions, which keep the basic set small.
  */
 public final class Counters implements AutoCloseable {
     private final MetricSet set;
-    private final List<Tally> tallies;
+    private final List<EventCounts> perThread;
     private final List<ObservableLongCounter> counters = new ArrayList<>();
 
     /**
      * Registers every counter in the set.
      *
-     * @param tallies one for each thread
+     * @param perThread the counts of each thread
      */
-    public Counters(Meter meter, MetricSet set, List<Tally> tallies) {
+    public Counters(Meter meter, MetricSet set, List<EventCounts> perThread) {
         this.set = set;
-        this.tallies = List.copyOf(tallies);
+        this.perThread = List.copyOf(perThread);
         for (Cells.Family family : Cells.FAMILIES) {
             Map<Attributes, List<Integer>> exported = set.group(family.metric(), family.series());
             if (!exported.isEmpty()) {
@@ -39,15 +39,16 @@ public final class Counters implements AutoCloseable {
 
     private void observe(
             Cells.Family family, Map<Attributes, List<Integer>> exported, ObservableLongMeasurement measurement) {
-        if (family.presence() == Cells.Presence.WITH_VOTERS && tallies.stream().noneMatch(Tally::knowsVoters)) {
+        if (family.presence() == Cells.Presence.WITH_VOTERS
+                && perThread.stream().noneMatch(EventCounts::knowsVoters)) {
             return;
         }
         boolean omitsZero = set == MetricSet.BASIC && family.presence() == Cells.Presence.ONCE_COUNTED;
         exported.forEach((series, cells) -> {
             long sum = 0;
             for (int cell : cells) {
-                for (Tally tally : tallies) {
-                    sum += tally.read(family.first() + cell);
+                for (EventCounts counts : perThread) {
+                    sum += counts.read(family.first() + cell);
                 }
             }
             if (sum > 0 || !omitsZero) {

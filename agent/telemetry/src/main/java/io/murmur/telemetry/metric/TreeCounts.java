@@ -30,88 +30,88 @@ final class TreeCounts {
     private TreeCounts() {}
 
     /** Counts an event. Events of unknown extensions have no cell. */
-    static void count(Event.Extended event, Tally tally) {
+    static void count(Event.Extended event, EventCounts counts) {
         switch (event) {
-            case TreeEvent.Elected(int _, long _, ElectionEvent elected) -> count(elected, tally);
+            case TreeEvent.Elected(int _, long _, ElectionEvent elected) -> count(elected, counts);
             case TreeEvent.Rejected refused ->
-                tally.add(TREE_REJECTIONS + refused.reason().ordinal(), 1);
-            case TreeEvent other -> count(other, tally);
-            case SpreadEvent spread -> count(spread, tally);
-            case DecisionEvent decision -> count(decision, tally);
+                counts.add(TREE_REJECTIONS + refused.reason().ordinal(), 1);
+            case TreeEvent other -> count(other, counts);
+            case SpreadEvent spread -> count(spread, counts);
+            case DecisionEvent decision -> count(decision, counts);
             case GatherEvent.Completed<?> gather ->
-                tally.add(
+                counts.add(
                         Cells.GATHERS
                                 + SwarmVocabulary.of(gather.result().outcome()).ordinal(),
                         1);
-            case IndexEvent index -> count(index, tally);
+            case IndexEvent index -> count(index, counts);
             case TopEvent top ->
-                tally.add(Cells.CHANGES + SwarmVocabulary.of(top).ordinal(), 1);
-            case LegacyEvent _ -> tally.add(Cells.CHANGES + HierarchyChange.LEGACY.ordinal(), 1);
-            case FactEvent.Dropped facts -> tally.add(Cells.FACTS + FactAction.DROPPED.ordinal(), facts.entries());
-            case FactEvent.Rewritten facts -> tally.add(Cells.FACTS + FactAction.REWRITTEN.ordinal(), facts.entries());
-            case OwnersGone gone -> tally.add(Cells.OWNERS_GONE, gone.owners());
+                counts.add(Cells.CHANGES + SwarmVocabulary.of(top).ordinal(), 1);
+            case LegacyEvent _ -> counts.add(Cells.CHANGES + HierarchyChange.LEGACY.ordinal(), 1);
+            case FactEvent.Dropped facts -> counts.add(Cells.FACTS + FactAction.DROPPED.ordinal(), facts.entries());
+            case FactEvent.Rewritten facts -> counts.add(Cells.FACTS + FactAction.REWRITTEN.ordinal(), facts.entries());
+            case OwnersGone gone -> counts.add(Cells.OWNERS_GONE, gone.owners());
             default -> {}
         }
     }
 
-    private static void count(IndexEvent event, Tally tally) {
+    private static void count(IndexEvent event, EventCounts counts) {
         SubscriptionChange change = SwarmVocabulary.of(event);
         if (change != null) {
-            tally.add(Cells.SUBSCRIPTIONS + change.ordinal(), 1);
+            counts.add(Cells.SUBSCRIPTIONS + change.ordinal(), 1);
         } else if (event instanceof IndexEvent.Answered first) {
-            tally.add(
+            counts.add(
                     Cells.LOOKUPS + SwarmVocabulary.of(first.lookup().status()).ordinal(), 1);
         }
     }
 
-    private static void count(ElectionEvent event, Tally tally) {
+    private static void count(ElectionEvent event, EventCounts counts) {
         ElectionStep step = TreeVocabulary.of(event);
         if (step != null) {
-            tally.add(Cells.STEPS + step.ordinal(), 1);
+            counts.add(Cells.STEPS + step.ordinal(), 1);
         }
         if (event instanceof ElectionEvent.SteppedDown down) {
-            tally.add(Cells.RESIGNATIONS + TreeVocabulary.of(down.reason()).ordinal(), 1);
+            counts.add(Cells.RESIGNATIONS + TreeVocabulary.of(down.reason()).ordinal(), 1);
         } else if (event instanceof ElectionEvent.Rejected refused) {
-            tally.add(ELECTION_REJECTIONS + refused.reason().ordinal(), 1);
+            counts.add(ELECTION_REJECTIONS + refused.reason().ordinal(), 1);
         }
     }
 
-    private static void count(TreeEvent event, Tally tally) {
+    private static void count(TreeEvent event, EventCounts counts) {
         HierarchyChange change = TreeVocabulary.of(event);
         CountOutcome outcome = TreeVocabulary.outcome(event);
         if (change != null) {
-            tally.add(Cells.CHANGES + change.ordinal(), 1);
+            counts.add(Cells.CHANGES + change.ordinal(), 1);
         } else if (outcome != null) {
-            tally.add(Cells.COUNTS + outcome.ordinal(), 1);
+            counts.add(Cells.COUNTS + outcome.ordinal(), 1);
         }
     }
 
-    private static void count(DecisionEvent event, Tally tally) {
+    private static void count(DecisionEvent event, EventCounts counts) {
         switch (event) {
-            case DecisionEvent.EpochStarted _ -> tally.epochStarted();
+            case DecisionEvent.EpochStarted _ -> counts.epochStarted();
             case DecisionEvent.Asked _, DecisionEvent.Agreed _ -> {} // covered by a gauge and a histogram
-            case DecisionEvent.Voted _ -> tally.add(Cells.VOTES, 1);
+            case DecisionEvent.Voted _ -> counts.add(Cells.VOTES, 1);
             case DecisionEvent.Decided decided ->
-                tally.add(Cells.RESULTS + decided.result().outcome().ordinal(), 1);
-            case DecisionEvent.RoundFailed _ -> tally.add(Cells.FAILED_ROUNDS, 1);
+                counts.add(Cells.RESULTS + decided.result().outcome().ordinal(), 1);
+            case DecisionEvent.RoundFailed _ -> counts.add(Cells.FAILED_ROUNDS, 1);
             case DecisionEvent.Countersigned done ->
-                tally.add(Cells.COUNTERSIGNATURES + done.step().ordinal(), 1);
-            case DecisionEvent.Equivocated _ -> tally.add(Cells.CONTRADICTIONS, 1);
+                counts.add(Cells.COUNTERSIGNATURES + done.step().ordinal(), 1);
+            case DecisionEvent.Equivocated _ -> counts.add(Cells.CONTRADICTIONS, 1);
             case DecisionEvent.Rejected refused ->
-                tally.add(Cells.DECISION_REFUSALS + refused.reason().ordinal(), 1);
+                counts.add(Cells.DECISION_REFUSALS + refused.reason().ordinal(), 1);
         }
     }
 
-    private static void count(SpreadEvent event, Tally tally) {
+    private static void count(SpreadEvent event, EventCounts counts) {
         switch (event) {
             case SpreadEvent.JobReceived carried -> {
-                tally.add(Cells.JOBS, 1);
-                tally.add(Cells.JOB_ENTRIES, carried.entries());
+                counts.add(Cells.JOBS, 1);
+                counts.add(Cells.JOB_ENTRIES, carried.entries());
             }
-            case SpreadEvent.Abandoned abandoned -> tally.add(Cells.ABANDONMENTS, abandoned.entries());
+            case SpreadEvent.Abandoned abandoned -> counts.add(Cells.ABANDONMENTS, abandoned.entries());
             case SpreadEvent.Announced announced ->
-                tally.add(Cells.ANNOUNCEMENTS, (long) announced.contacts() * announced.entries());
-            case SpreadEvent.Rejected _ -> tally.add(MULTICAST_REJECTIONS, 1);
+                counts.add(Cells.ANNOUNCEMENTS, (long) announced.contacts() * announced.entries());
+            case SpreadEvent.Rejected _ -> counts.add(MULTICAST_REJECTIONS, 1);
         }
     }
 }

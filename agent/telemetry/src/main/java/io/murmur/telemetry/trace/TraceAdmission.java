@@ -3,7 +3,7 @@ package io.murmur.telemetry.trace;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes.TraceContextOutcome;
 import io.murmur.telemetry.metric.Cells;
-import io.murmur.telemetry.metric.Tally;
+import io.murmur.telemetry.metric.EventCounts;
 import io.opentelemetry.api.trace.SpanContext;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +20,19 @@ public final class TraceAdmission {
     private final int hops;
     private final TokenBucket writes;
     private final TokenBucket entries;
-    private final Tally tally;
+    private final EventCounts counts;
     private @Nullable Write write;
     private long written;
 
     /** A traced write that the kernel has yet to accept or reject. */
     private record Write(CreationContext context, SpanContext parent) {}
 
-    public TraceAdmission(FollowSettings settings, Tally tally) {
+    public TraceAdmission(FollowSettings settings, EventCounts counts) {
         this.share = SpanPolicy.share(settings.share());
         this.hops = settings.hops();
         this.writes = new TokenBucket(settings.perSecond());
         this.entries = new TokenBucket(settings.perSecond());
-        this.tally = tally;
+        this.counts = counts;
     }
 
     /** Returns whether to follow the trace of a received entry. */
@@ -80,7 +80,7 @@ public final class TraceAdmission {
         TraceContextOutcome outcome = !share.samples(traceLow)
                 ? TraceContextOutcome.NOT_PICKED
                 : bucket.tryAcquire(nowNanos) ? TraceContextOutcome.FOLLOWED : TraceContextOutcome.LIMITED;
-        tally.add(Cells.CONTEXTS + outcome.ordinal(), 1);
+        counts.add(Cells.CONTEXTS + outcome.ordinal(), 1);
         return outcome == TraceContextOutcome.FOLLOWED;
     }
 }

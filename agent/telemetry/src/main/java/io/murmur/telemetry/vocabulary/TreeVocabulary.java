@@ -65,7 +65,7 @@ public final class TreeVocabulary {
     /** Returns the outcome of a swarm count, or null for any other event. */
     public static @Nullable CountOutcome outcome(TreeEvent event) {
         return switch (event) {
-            case TreeEvent.Counted e -> e.census().partial() ? CountOutcome.PARTIAL : CountOutcome.WHOLE;
+            case TreeEvent.Counted e -> e.headcount().partial() ? CountOutcome.PARTIAL : CountOutcome.WHOLE;
             case TreeEvent.CountTimedOut _ -> CountOutcome.UNANSWERED;
             case TreeEvent.Elected _,
                     TreeEvent.Regrouped _,

@@ -76,7 +76,7 @@ class PipelineIT {
                 Telemetry telemetry = Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), 1)) {
             EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
 
-            assertEquals(EventSamples.all().size(), telemetry.tally().operations());
+            assertEquals(EventSamples.all().size(), telemetry.counts().operations());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.gather.query;
 
 import io.murmur.hierarchical.summary.Reading;
-import io.murmur.hierarchical.summary.Tally;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
@@ -37,9 +37,9 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
      * The choice among some candidates.
      *
      * @param agents best first
-     * @param tallies the numbers of all candidates, for each preference of the request
+     * @param stats the numbers of all candidates, for each preference of the request
      */
-    public record Best(List<RankedAgent> agents, int candidates, List<Tally> tallies) {
+    public record Best(List<RankedAgent> agents, int candidates, List<Stats> stats) {
         /** Creates the answer to a request without preferences. */
         public Best(List<RankedAgent> agents, int candidates) {
             this(agents, candidates, List.of());
@@ -59,8 +59,8 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
     public BestQuery fittedTo(Best surveyed) {
         List<Preference> fitted = new ArrayList<>();
         for (Preference preference : request.preferences()) {
-            Tally tally = surveyed.tallies.get(fitted.size());
-            fitted.add(preference.fittedTo(tally.min(), tally.max()));
+            Stats stats = surveyed.stats.get(fitted.size());
+            fitted.add(preference.fittedTo(stats.min(), stats.max()));
         }
         return new BestQuery(filter, request.with(fitted));
     }
@@ -75,24 +75,24 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
         return new Best(
                 List.of(),
                 0,
-                request.preferences().stream().map(_ -> Tally.NONE).toList());
+                request.preferences().stream().map(_ -> Stats.NONE).toList());
     }
 
     @Override
     public Best answer(GroupState group) {
         List<Member> members = filter.select(group);
         LongFunction<Map<String, Long>> numbers = id -> numbers(name -> number(group, id, name));
-        List<Tally> tallies = request.preferences().stream()
+        List<Stats> stats = request.preferences().stream()
                 .map(preference -> members.stream()
                         .map(member -> number(group, member.id(), preference.name()))
                         .filter(Objects::nonNull)
-                        .map(Tally::of)
-                        .reduce(Tally.NONE, Tally::plus))
+                        .map(Stats::of)
+                        .reduce(Stats.NONE, Stats::plus))
                 .toList();
         return new Best(
                 AgentSelector.of(members, id -> group.facts().get(id).condition(), numbers, request),
                 members.size(),
-                tallies);
+                stats);
     }
 
     private static @Nullable Long number(GroupState group, long id, String name) {
@@ -120,10 +120,10 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
         List<Candidate> both = Stream.concat(one.agents.stream(), other.agents.stream())
                 .map(agent -> new Candidate(agent.member(), agent.condition(), agent.numbers()))
                 .toList();
-        List<Tally> tallies = IntStream.range(0, one.tallies.size())
-                .mapToObj(i -> one.tallies.get(i).plus(other.tallies.get(i)))
+        List<Stats> stats = IntStream.range(0, one.stats.size())
+                .mapToObj(i -> one.stats.get(i).plus(other.stats.get(i)))
                 .toList();
-        return new Best(select(both), Fields.sum(one.candidates, other.candidates), tallies);
+        return new Best(select(both), Fields.sum(one.candidates, other.candidates), stats);
     }
 
     private List<RankedAgent> select(List<Candidate> candidates) {
@@ -170,7 +170,7 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
     public void write(RecordWriter to, Best best) {
         Fields.list(to, best.agents, this::writeCandidate);
         to.u32(best.candidates);
-        best.tallies.forEach(tally -> tally.write(to));
+        best.stats.forEach(each -> each.write(to));
     }
 
     private void writeCandidate(RecordWriter to, RankedAgent agent) {
@@ -200,6 +200,6 @@ public record BestQuery(MemberFilter filter, SelectionRequest request) implement
         return new Best(
                 select(candidates),
                 Fields.count(from),
-                from.list(request.preferences().size(), Tally::read));
+                from.list(request.preferences().size(), Stats::read));
     }
 }

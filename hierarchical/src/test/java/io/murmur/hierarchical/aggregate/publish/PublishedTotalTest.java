@@ -9,8 +9,8 @@ import io.murmur.hierarchical.aggregate.SumNode;
 import io.murmur.hierarchical.aggregate.Total;
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.summary.Stats;
 import io.murmur.hierarchical.summary.Summary;
-import io.murmur.hierarchical.summary.Tally;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
@@ -24,7 +24,7 @@ class PublishedTotalTest {
     private static PublishedTotal result(long signer, long millis, int agents, int missingGroups) {
         Summary summary = Summary.empty(Shape.PLAIN);
         Step step = new Step(
-                signer, millis, agents, missingGroups > 0, new SumNode(Hash.ZERO, Tally.NONE), Hash.ZERO, Bytes.NONE);
+                signer, millis, agents, missingGroups > 0, new SumNode(Hash.ZERO, Stats.NONE), Hash.ZERO, Bytes.NONE);
         return new PublishedTotal(
                 DEFINITION,
                 millis,

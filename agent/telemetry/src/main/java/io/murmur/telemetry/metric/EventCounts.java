@@ -8,9 +8,9 @@ import java.lang.invoke.VarHandle;
 
 /**
  * Allocation-free event counters in a plain array, with a single writer. Any thread may read: counts may be slightly
- * stale, but are never torn. The simulator has one tally per thread, however many agents it runs.
+ * stale, but are never torn. The simulator has one instance per thread, however many agents it runs.
  */
-public final class Tally {
+public final class EventCounts {
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
     /** One cache line of padding at each end of the array, to prevent false sharing. */
     private static final int PADDING = 8;

@@ -7,27 +7,27 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 
 /** The exact count, sum and extremes of some numbers, in millionths. All are 0 if there are no numbers. */
-public record Tally(int count, BigInteger sum, long min, long max) {
-    public static final Tally NONE = new Tally(0, BigInteger.ZERO, 0, 0);
+public record Stats(int count, BigInteger sum, long min, long max) {
+    public static final Stats NONE = new Stats(0, BigInteger.ZERO, 0, 0);
 
-    public static Tally of(long value) {
-        return new Tally(1, BigInteger.valueOf(value), value, value);
+    public static Stats of(long value) {
+        return new Stats(1, BigInteger.valueOf(value), value, value);
     }
 
     /** Returns whether the counts can be added. Only forged ones are too high. */
-    boolean canAdd(Tally other) {
+    boolean canAdd(Stats other) {
         return (long) count + other.count <= Integer.MAX_VALUE;
     }
 
-    /** Adds the tally of other agents. If the count would overflow, returns the smaller of the two. */
-    public Tally plus(Tally other) {
+    /** Adds the stats of other agents. If the count would overflow, returns the smaller of the two. */
+    public Stats plus(Stats other) {
         if (count == 0 || other.count == 0) {
             return count == 0 ? other : this;
         }
         if (!canAdd(other)) {
             return count <= other.count ? this : other;
         }
-        return new Tally(count + other.count, sum.add(other.sum), Math.min(min, other.min), Math.max(max, other.max));
+        return new Stats(count + other.count, sum.add(other.sum), Math.min(min, other.min), Math.max(max, other.max));
     }
 
     /** Returns the mean in millionths, rounded half to even; 0 if there are no numbers. */
@@ -58,12 +58,12 @@ public record Tally(int count, BigInteger sum, long min, long max) {
                 .u64(max);
     }
 
-    /** Reads a tally. An impossible one fails the reader's check. */
-    public static Tally read(RecordReader from) {
+    /** Reads stats. Impossible ones fail the reader's check. */
+    public static Stats read(RecordReader from) {
         int count = from.u32();
         byte[] sum = from.bytes(2 * Long.BYTES).toArray();
-        Tally tally = new Tally(count, sum.length == 0 ? BigInteger.ZERO : new BigInteger(sum), from.u64(), from.u64());
-        from.check(tally.isPossible());
-        return tally;
+        Stats stats = new Stats(count, sum.length == 0 ? BigInteger.ZERO : new BigInteger(sum), from.u64(), from.u64());
+        from.check(stats.isPossible());
+        return stats;
     }
 }

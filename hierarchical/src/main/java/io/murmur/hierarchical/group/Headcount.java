@@ -8,14 +8,14 @@ import io.murmur.hierarchical.tree.Summary;
  * @param height the level of the highest unit known to the requester or the responder
  * @param reach the level of the counted unit, at most {@code height}
  */
-public record Census(int height, int reach, Summary summary) {
+public record Headcount(int height, int reach, Summary summary) {
     /** Returns whether the count omits other units, or groups that have not reported. */
     public boolean partial() {
         return reach < height || summary.missing() > 0;
     }
 
-    /** Returns whether this census is more complete than another. */
-    public boolean beats(Census other) {
+    /** Returns whether this headcount is more complete than another. */
+    public boolean beats(Headcount other) {
         return reach != other.reach ? reach > other.reach : summary.missing() < other.summary.missing();
     }
 }
