@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.http.Events;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that only some agents may write. Two members have the same name. */
 @Timeout(60)
@@ -162,9 +165,28 @@ class OwnedKeysIT extends InBothTopologies {
         assertEquals(200, api(0).get("/v1/count/proved?writers=self").statusCode());
     }
 
+    /** In a tree, random ids decide which twins are in an agent's group, and a single one there hides the other. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aNameOfSeveralMembersIsRejectedUnlessOnlyOneIsInTheGroup(int index) throws Exception {
+        Eventually.until(() -> {
+            HttpResponse<String> response = api(index).get("/v1/entries/absent?writers=twin");
+            boolean ambiguous =
+                    response.statusCode() == 400 && response.body().contains("several members are named twin");
+            return twinsInGroupOf(index) == 1 ? response.statusCode() == 404 : ambiguous;
+        });
+    }
+
+    private long twinsInGroupOf(int index) {
+        Roster roster = swarm.agents().get(index).node().view().roster();
+        return swarm.agents().subList(2, 4).stream()
+                .map(twin -> roster.find(twin.node().self().id()))
+                .filter(twin -> twin != null && twin.status() != Status.LEFT)
+                .count();
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "400, bad-request, a?writers=twin, several members are named twin",
         "400, bad-request, a?writers=, names or ids",
         "400, bad-request, 'a?writers=ada,,ben', names or ids",
         "400, bad-request, 'a?writers=1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17', up to 16",
