@@ -60,9 +60,11 @@ public final class DnsServer implements Feature {
                 new SwarmZone(node, services, address.getAddress()),
                 config.dns().ttlSeconds());
         loop = EventLoops.of(config.transport().sockets(), 1, "murmur-dns");
-        datagrams = bound(datagrams(config.transport().sockets()).bind(address));
-        // the same port, even if the system chose it
-        bound(connections(config.transport().sockets()).bind(bound()));
+        Sockets sockets = config.transport().sockets();
+        datagrams = bound(SharedPort.bind(
+                address,
+                at -> datagrams(sockets).bind(at),
+                at -> connections(sockets).bind(at)));
     }
 
     private Bootstrap datagrams(Sockets sockets) {
