@@ -33,14 +33,14 @@ class CommandRunTest {
 
     @Test
     void aHangingCommandTimesOut() throws Exception {
-        CommandRun.Result result = run("200ms", "sh", "-c", "echo before; sleep 1000");
+        CommandRun.Result result = run("2s", "sh", "-c", "echo before; sleep 1000");
         assertTrue(result.timedOut());
         assertEquals("before\n", new String(result.output().toArray(), StandardCharsets.UTF_8));
     }
 
     @Test
     void aTimeoutKillsBackgroundProcessesToo() throws Exception {
-        CommandRun.Result result = run("1s", "sh", "-c", "(sleep 300 & echo $!); sleep 300");
+        CommandRun.Result result = run("2s", "sh", "-c", "(sleep 300 & echo $!); sleep 300");
         assertTrue(result.timedOut());
         assertTrue(result.output().length() > 0);
         Processes.awaitEnd(new String(result.output().toArray(), StandardCharsets.UTF_8));

@@ -44,6 +44,7 @@ class EventsIT extends InBothTopologies {
     void removeLateJoiners() {
         swarm.agents().stream().skip(2).forEach(swarm::leave);
         swarm.awaitMembers();
+        swarm.awaitConvergence(); // or the next test's stream would get this test's events
     }
 
     private static HttpResponse<String> send(Requests api, String path, String payload) throws Exception {

@@ -83,13 +83,19 @@ class HandlersIT extends InBothTopologies {
     @Test
     void aHandlerDoesNotStartAfterItsQueryHasEnded() throws Exception {
         Path log = directory.resolve("log");
-        Path handler = script("drain", "tee -a " + log + " | grep -q slow && sleep 3", "true");
-        start("ben", "{on: query, name: drain, run: " + handler + "}");
+        Path gate = directory.resolve("gate");
+        Path handler = script("drain", "cat >> " + log, "until [ -e " + gate + " ]; do sleep 0.05; done");
+        start("ben", "{on: query, name: drain, within: 1m, run: " + handler + "}");
         Node node = start("ada", "").node();
         swarm.awaitMembers();
         sendQuery(node, "slow", 60_000);
+        await(log, text -> text.contains("slow"));
         sendQuery(node, "ended", 1);
+        long endedMillis = System.currentTimeMillis() + 2_100; // a handler allows for two seconds of clock skew
+        swarm.awaitConvergence();
         sendQuery(node, "open", 60_000);
+        Eventually.until(() -> System.currentTimeMillis() > endedMillis);
+        Files.createFile(gate);
         assertFalse(await(log, text -> text.contains("open")).contains("ended"));
     }
 

@@ -43,6 +43,10 @@ public final class Events implements AutoCloseable {
 
     private String field(String prefix) throws IOException {
         String line = lines.readLine();
+        while (line != null && line.startsWith(":")) { // a heartbeat, and its empty line
+            lines.readLine();
+            line = lines.readLine();
+        }
         assertTrue(line != null && line.startsWith(prefix), "expected " + prefix + ", got " + line);
         return String.valueOf(line).substring(prefix.length());
     }

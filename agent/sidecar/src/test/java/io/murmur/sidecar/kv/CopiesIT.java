@@ -13,6 +13,7 @@ import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,9 @@ class CopiesIT {
         for (Sidecar sidecar : swarm.agents()) {
             assertProblem(404, Requests.to(sidecar).get("/v1/entries/copied-1"));
         }
-        Problem problem = assertProblem(504, api.put("/v1/entries/rare?copies=4&within=300ms", "x"));
+        Problem problem = Eventually.read(
+                () -> assertProblem(504, api.put("/v1/entries/rare?copies=4&within=300ms", "x")),
+                late -> Objects.requireNonNull(late.copies()) >= 3);
         assertEquals(3, problem.copies());
         assertEquals(200, api.get("/v1/entries/rare").statusCode(), "the write stays in effect");
         assertProblem(400, api.put("/v1/entries/rare?copies=0", "x"));

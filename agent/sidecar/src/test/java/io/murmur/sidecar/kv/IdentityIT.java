@@ -13,11 +13,11 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Duplicate identities, and forgetting dead members. */
 @Timeout(120)
 class IdentityIT {
-    private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
     private final TestSwarm swarm = new TestSwarm();
 
@@ -54,13 +53,10 @@ class IdentityIT {
         }
     }
 
-    private static void await(Sidecar agent, String path, String... expected) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TIMEOUT_NANOS;
-        String body = "";
-        while (!Stream.of(expected).allMatch(body::contains)) {
-            assertTrue(System.nanoTime() < end, List.of(expected) + " not in time: " + body);
-            body = Requests.to(agent).get(path).body();
-        }
+    private static void await(Sidecar agent, String path, String... expected) throws Exception {
+        var _ = Eventually.read(
+                () -> Requests.to(agent).get(path).body(),
+                body -> Stream.of(expected).allMatch(body::contains));
     }
 
     @Test
@@ -98,6 +94,7 @@ class IdentityIT {
         assertNotEquals(duplicate.node().self().id(), second.node().self().id());
         assertTrue(Requests.to(second).get("/v1/entries/greeting").body().contains("\"value\""));
         await(first, "/v1/health", "\"members\":3");
+        await(second, "/v1/health", "\"lifecycle\":\"ready\"");
         assertEquals(200, Requests.to(second).get("/v1/health/ready").statusCode());
         assertEquals(200, Requests.to(duplicate).get("/v1/health/ready").statusCode());
     }

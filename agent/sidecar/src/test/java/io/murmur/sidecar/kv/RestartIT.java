@@ -9,6 +9,7 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestartIT {
     private final TestSwarm fixture = new TestSwarm();
     private final List<Sidecar> swarm = new ArrayList<>();
+    private final List<Integer> ports = Ports.free(9);
 
     @TempDir
     private Path directory = Path.of("");
@@ -35,14 +37,11 @@ class RestartIT {
         fixture.close();
     }
 
-    /** Three agents are one group, and nine are at least three. */
+    /** Three agents are one group, and nine are three. */
     @ParameterizedTest
     @ValueSource(ints = {3, 9})
     void agentsKeepTheirGroupAcrossSingleAndFullRestarts(int agents) throws Exception {
-        for (int i = 0; i < agents; i++) {
-            swarm.add(start(i, "127.0.0.1:0"));
-        }
-        fixture.awaitTree();
+        swarm.addAll(fixture.startTree(agents, this::settings));
         List<String> groups = new ArrayList<>();
         for (Sidecar sidecar : swarm) {
             groups.add(group(sidecar));
@@ -75,41 +74,39 @@ class RestartIT {
 
     /** Stops all these agents, then restarts them on the same addresses. */
     private void restart(List<Integer> indices) throws Exception {
-        List<String> addresses = new ArrayList<>();
+        indices.forEach(index -> fixture.stop(swarm.get(index)));
         for (int index : indices) {
-            Sidecar sidecar = swarm.get(index);
-            addresses.add(TestSwarm.address(sidecar));
-            fixture.stop(sidecar);
-        }
-        for (int i = 0; i < indices.size(); i++) {
-            swarm.set(indices.get(i), start(indices.get(i), addresses.get(i)));
+            String seed = index == 0 ? "" : "'127.0.0.1:" + ports.getFirst() + "'";
+            String join = "{agent: {join: [%s]}}".formatted(seed);
+            swarm.set(index, fixture.start(fixture.config(TestSwarm.TREE, settings(index), join)));
         }
     }
 
-    private Sidecar start(int index, String address) {
-        String seed = index == 0 ? "" : "'" + TestSwarm.address(swarm.getFirst()) + "'";
-        return fixture.start(fixture.config(
-                TestSwarm.TREE, """
-                agent: {name: agent-%d, bind: '%s', join: [%s]}
+    private String settings(int index) {
+        return """
+                agent: {name: agent-%d, bind: '127.0.0.1:%d'}
                 store: {dataDir: '%s', interval: 100ms}
                 api: {watchHistory: 16, watchersMax: 8}
-                """.formatted(index, address, seed, directory.resolve("agent-" + index))));
+                """.formatted(index, ports.get(index), directory.resolve("agent-" + index));
     }
 
     /** Waits until exactly one agent acts as leader of the first agent's group, and returns its term. */
     private long awaitLeaderTerm() throws Exception {
-        List<LeaderDocument> acting;
-        do {
-            acting = new ArrayList<>();
-            for (Sidecar sidecar : swarm) {
-                LeaderDocument seen =
-                        Json.read(Requests.to(sidecar).get("/v1/leader").body(), LeaderDocument.class);
-                if (seen.acts() && group(swarm.getFirst()).equals(seen.group())) {
-                    acting.add(seen);
-                }
+        return Eventually.read(this::actingLeaders, acting -> acting.size() == 1)
+                .getFirst()
+                .term();
+    }
+
+    private List<LeaderDocument> actingLeaders() throws Exception {
+        List<LeaderDocument> acting = new ArrayList<>();
+        for (Sidecar sidecar : swarm) {
+            LeaderDocument seen =
+                    Json.read(Requests.to(sidecar).get("/v1/leader").body(), LeaderDocument.class);
+            if (seen.acts() && group(swarm.getFirst()).equals(seen.group())) {
+                acting.add(seen);
             }
-        } while (acting.size() != 1);
-        return acting.getFirst().term();
+        }
+        return acting;
     }
 
     private static String group(Sidecar agent) throws IOException, InterruptedException {

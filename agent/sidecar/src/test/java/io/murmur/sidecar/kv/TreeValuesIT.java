@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
@@ -40,8 +41,14 @@ class TreeValuesIT {
         SWARM.close();
     }
 
+    /** Returns a follower, so that stopping those of two groups does not cost the top its quorum. */
     private static Sidecar inGroup(int group) {
-        return SWARM.groups().get(group).getLast();
+        return SWARM.groups().get(group).reversed().stream()
+                .filter(agent ->
+                        Objects.requireNonNull(agent.node().view().leadership()).leader()
+                                != agent.node().self().id())
+                .findFirst()
+                .orElseThrow();
     }
 
     private static HttpResponse<String> value(Sidecar agent, String key) throws Exception {
@@ -57,10 +64,10 @@ class TreeValuesIT {
         for (Sidecar agent : SWARM.agents()) {
             assertEquals(value, value(agent, "long").body());
         }
-        assertEquals(
-                AGENTS,
-                assertProblem(504, api.put("/v1/entries/rare?copies=10&within=3s", "x"))
-                        .copies());
+        Problem problem = Eventually.read(
+                () -> assertProblem(504, api.put("/v1/entries/rare?copies=10&within=3s", "x")),
+                late -> Objects.requireNonNull(late.copies()) >= AGENTS);
+        assertEquals(AGENTS, problem.copies());
     }
 
     @Test
@@ -77,9 +84,11 @@ class TreeValuesIT {
     void convergenceSaysWhomItCovers() throws Exception {
         Requests api = Requests.to(inGroup(0));
         assertEquals(200, api.put("/v1/entries/flag?copies=9&within=30s", "on").statusCode());
-        Eventually.until(() -> convergence(api, "").share() == 1);
-        assertEquals("swarm", coverage(convergence(api, "")).scope());
-        assertEquals(AGENTS, coverage(convergence(api, "")).agents());
+        CoverageDocument swarm = coverage(Eventually.read(
+                () -> convergence(api, ""),
+                found -> found.share() == 1 && !coverage(found).partial()));
+        assertEquals("swarm", swarm.scope());
+        assertEquals(AGENTS, swarm.agents());
         CoverageDocument group = coverage(convergence(api, "?group=true"));
         assertEquals("group", group.scope());
         assertEquals(SWARM.groups().getFirst().size(), group.agents());
@@ -113,7 +122,8 @@ class TreeValuesIT {
         Sidecar leaving = inGroup(1);
         String value = "z".repeat(50_000);
         String confirmed = "copies=9&within=30s";
-        for (Sidecar owner : List.of(killed, leaving, inGroup(2))) {
+        Sidecar staying = inGroup(2);
+        for (Sidecar owner : List.of(killed, leaving, staying)) {
             String path = "/v1/entries/" + owner.node().self().name() + "?lifetime=owner&" + confirmed;
             assertEquals(200, Requests.to(owner).put(path, "here").statusCode());
         }
@@ -122,7 +132,7 @@ class TreeValuesIT {
                 Requests.to(killed)
                         .put("/v1/entries/legacy?" + confirmed, value)
                         .statusCode());
-        String survivor = inGroup(2).node().self().name();
+        String survivor = staying.node().self().name();
 
         SWARM.stop(killed);
         SWARM.leave(leaving);

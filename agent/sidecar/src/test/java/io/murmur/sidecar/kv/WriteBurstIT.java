@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
 class WriteBurstIT {
     private static final int AGENTS = 9;
     private static final int CLIENTS = 4;
-    private static final String VALUE = "x".repeat(120);
 
     private final TestSwarm swarm = new TestSwarm();
     private final AtomicInteger rejected = new AtomicInteger();
@@ -42,12 +41,13 @@ class WriteBurstIT {
 
     @Test
     void thousandsOfWritesReachAllAgentsWithTheDefaults() throws Exception {
-        burst(start("{}"), 3_000);
+        burst(start("{}"), 3_000, "x".repeat(120));
     }
 
     @Test
     void aBurstBeyondTheBandwidthIsRejectedAsBusy() throws Exception {
-        burst(start("{tree: {bandwidth: 256KiB}, api: {writeWait: 20ms}}"), 600);
+        // with long values, even a slow client exceeds the bandwidth
+        burst(start("{tree: {bandwidth: 256KiB}, api: {writeWait: 20ms}}"), 120, "x".repeat(900));
         assertTrue(rejected.get() > 0, "no write was rejected");
     }
 
@@ -61,19 +61,15 @@ class WriteBurstIT {
                 }
             }
         };
-        for (int i = 0; i < AGENTS; i++) {
-            swarm.start(swarm.config(TestSwarm.TREE, yaml), observer);
-        }
-        swarm.awaitTree();
-        return swarm.agents();
+        return swarm.startTree(AGENTS, _ -> yaml, _ -> observer);
     }
 
-    private void burst(List<Sidecar> agents, int writes) throws Exception {
+    private void burst(List<Sidecar> agents, int writes, String value) throws Exception {
         deaths.set(0);
         int before = entries(agents.getFirst());
         Requests api = Requests.to(agents.getLast());
         List<Callable<Integer>> puts = IntStream.range(0, writes)
-                .<Callable<Integer>>mapToObj(key -> () -> put(api, key))
+                .<Callable<Integer>>mapToObj(key -> () -> put(api, key, value))
                 .toList();
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
             for (Future<Integer> status : clients.invokeAll(puts)) {
@@ -85,12 +81,12 @@ class WriteBurstIT {
     }
 
     /** Writes a key, and retries for as long as the agent is busy. */
-    private int put(Requests api, int key) throws Exception {
-        HttpResponse<String> response = api.put("/v1/entries/burst-" + key, VALUE);
+    private int put(Requests api, int key, String value) throws Exception {
+        HttpResponse<String> response = api.put("/v1/entries/burst-" + key, value);
         while (response.statusCode() == 429) {
             assertEquals("urn:murmur:problem:busy", assertProblem(429, response).type());
             rejected.incrementAndGet();
-            response = api.put("/v1/entries/burst-" + key, VALUE);
+            response = api.put("/v1/entries/burst-" + key, value);
         }
         return response.statusCode();
     }

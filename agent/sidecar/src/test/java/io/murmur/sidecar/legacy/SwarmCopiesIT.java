@@ -13,6 +13,7 @@ import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,9 @@ class SwarmCopiesIT {
     private final long id;
 
     SwarmCopiesIT() {
-        swarm.startTree(5, SETTINGS);
+        // Not ephemeral ports, so that the owner's stays free for its replacement.
+        List<Integer> ports = Ports.free(5);
+        swarm.startTree(5, i -> SETTINGS.replace("agent: {", "agent: {bind: '127.0.0.1:" + ports.get(i) + "', "));
         List<List<Sidecar>> groups = new ArrayList<>(swarm.groups());
         groups.sort(Comparator.comparingInt(List::size));
         owner = groups.getLast().stream()

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class HealthProbeTest {
+    /** For checks that must not time out, even while classes are loaded on a busy machine. */
+    private static final String PATIENT = "every: 1m, within: 30s, ";
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -42,8 +45,9 @@ class HealthProbeTest {
             exchange.close();
         });
         server.start();
-        String check = "http: 'http://127.0.0.1:%d/health'"
-                .formatted(server.getAddress().getPort());
+        String check = PATIENT
+                + "http: 'http://127.0.0.1:%d/health'"
+                        .formatted(server.getAddress().getPort());
         try {
             assertEquals(CheckResult.HEALTHY, run(check));
             status.set(503);
@@ -61,8 +65,8 @@ class HealthProbeTest {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             String check = "http: 'http://127.0.0.1:%d/', within: 200ms".formatted(silent.getLocalPort());
             assertFalse(run(check).healthy());
-            assertTrue(
-                    run("tcp: '127.0.0.1:%d'".formatted(silent.getLocalPort())).healthy());
+            assertTrue(run(PATIENT + "tcp: '127.0.0.1:%d'".formatted(silent.getLocalPort()))
+                    .healthy());
         }
     }
 
@@ -70,8 +74,8 @@ class HealthProbeTest {
     void aCheckLeavesNoProcessBehind() throws Exception {
         Path pids = folder.resolve("pids");
         String background = "command: [/bin/sh, -c, '(sleep 300 & echo $! >>" + pids + ")";
-        assertEquals(CheckResult.HEALTHY, run(background + "']"));
-        assertFalse(run(background + "; sleep 300'], within: 1s").healthy());
+        assertEquals(CheckResult.HEALTHY, run(PATIENT + background + "']"));
+        assertFalse(run(background + "; sleep 300'], within: 3s").healthy());
         assertEquals(2, Processes.lines(pids).size());
         Processes.lines(pids).forEach(Processes::awaitEnd);
     }
@@ -79,8 +83,12 @@ class HealthProbeTest {
     @Test
     void aCommandRunsWithoutAShell() throws Exception {
         Path made = folder.resolve("made");
-        assertEquals(CheckResult.HEALTHY, run("command: [/bin/sh, -c, 'test $MURMUR_SERVICE:$MURMUR_PORT = web:80']"));
-        assertEquals(CheckResult.unhealthy("ends with code 1"), run("command: [/bin/false, '; touch " + made + "']"));
+        assertEquals(
+                CheckResult.HEALTHY,
+                run(PATIENT + "command: [/bin/sh, -c, 'test $MURMUR_SERVICE:$MURMUR_PORT = web:80']"));
+        assertEquals(
+                CheckResult.unhealthy("ends with code 1"),
+                run(PATIENT + "command: [/bin/false, '; touch " + made + "']"));
         assertFalse(Files.exists(made));
         assertEquals(
                 CheckResult.unhealthy("took longer than 100ms"), run("command: [/bin/sleep, '60'], within: 100ms"));

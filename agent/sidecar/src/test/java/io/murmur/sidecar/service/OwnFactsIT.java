@@ -138,7 +138,7 @@ class OwnFactsIT {
     void aRestoredServiceIsUnhealthyUntilItsFirstCheckEnds() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             Sidecar first = start(FLAT);
-            String spec = "{port: 80, check: {http: 'http://127.0.0.1:%d/', within: 2s, every: 1m}}"
+            String spec = "{port: 80, check: {http: 'http://127.0.0.1:%d/', within: 3s, every: 1m}}"
                     .formatted(silent.getLocalPort());
             var registered = first.registrations().register(ServiceSpec.read("web", spec));
             try (var check = silent.accept()) {

@@ -29,6 +29,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services and tags on real agents, through the HTTP API. */
@@ -37,6 +39,11 @@ class ServicesIT extends InBothTopologies {
     @AfterEach
     void stop() {
         swarm.reset();
+        // The index of a tree lags, and would list these instances in the next test.
+        Services.Search any = new Services.Search(List.of(), true, false, 1);
+        Eventually.until(() -> swarm.groups().stream()
+                .flatMap(List::stream)
+                .allMatch(agent -> agent.services().find("web", any).isEmpty()));
     }
 
     private Requests join(String zone, String tags) {
@@ -95,10 +102,10 @@ class ServicesIT extends InBothTopologies {
                 80, await(ada, "web/watch", some -> some.size() == 1).getFirst().port());
         assertEquals(204, ada.delete("/v1/services/web").statusCode());
         assertProblem(404, ada.delete("/v1/services/web"));
-        assertEquals(
-                List.of(),
-                Json.read(ada.get("/v1/services").body(), ServiceDocuments.ServicesDocument.class)
-                        .services());
+        // in a tree, the leader of the agent's group responds for it
+        Eventually.until(() -> Json.read(ada.get("/v1/services").body(), ServiceDocuments.ServicesDocument.class)
+                .services()
+                .isEmpty());
     }
 
     @Test
@@ -138,11 +145,14 @@ class ServicesIT extends InBothTopologies {
         assertTrue(
                 register(ada, "job", "{\"port\":80,\"check\":{\"ttl\":\"1s\"}}").healthy());
         await(ada, "job/watch", List::isEmpty);
-        assertEquals(
-                204,
-                ada.send(ada.request("/v1/services/job/beat").POST(BodyPublishers.noBody()))
-                        .statusCode());
-        await(ada, "job/watch", some -> !some.isEmpty());
+        Eventually.until(
+                () -> { // each heartbeat lasts only a second
+                    assertEquals(
+                            204,
+                            ada.send(ada.request("/v1/services/job/beat").POST(BodyPublishers.noBody()))
+                                    .statusCode());
+                    return !await(ada, "job/watch", some -> true).isEmpty();
+                });
     }
 
     @Test
@@ -174,6 +184,7 @@ class ServicesIT extends InBothTopologies {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
     void aDefaultAddressFollowsTheAgentAndAnExplicitOneStays(@TempDir Path directory) throws Exception {
         String store = "store: {dataDir: '%s'}".formatted(directory);
         Sidecar first = swarm.start(store);
@@ -181,7 +192,7 @@ class ServicesIT extends InBothTopologies {
         register(Requests.to(first), "stays", "{port: 80, address: \"127.0.0.1\"}");
         swarm.stop(first);
         Services services =
-                swarm.start(store + "\nagent: {advertise: '127.0.0.2:7946'}").services();
+                swarm.start(store + "\nagent: {bind: '127.0.0.2:0'}").services();
         Eventually.until(() -> addresses(services, "moves").equals(List.of("127.0.0.2")));
         assertEquals(List.of("127.0.0.1"), addresses(services, "stays"));
     }
@@ -221,13 +232,8 @@ class ServicesIT extends InBothTopologies {
 
     /** Retries as Prometheus does, because an agent that has just joined a tree may not reach the top yet. */
     private static String targets(Requests agent, String query) throws Exception {
-        String[] body = new String[1];
-        Eventually.until(() -> {
-            var response = agent.get("/v1/targets" + query);
-            body[0] = response.body();
-            return response.statusCode() != 503;
-        });
-        return body[0];
+        return Eventually.read(() -> agent.get("/v1/targets" + query), response -> response.statusCode() != 503)
+                .body();
     }
 
     @Test

@@ -194,12 +194,12 @@ class TreeServicesIT {
                     .register(ServiceSpec.read("late", "{port: 80}"))
                     .join();
             awaitInstances(events, 1);
-            doomed.forEach(SWARM::stop);
+            SWARM.kill(doomed);
             assertTrue(
                     Objects.requireNonNull(awaitInstances(events, 0).coverage()).partial());
         }
-        Eventually.until(() -> find("web").instances().size() == AGENTS - doomed.size() && targets("service=web") >= 0);
-        assertEquals(AGENTS, targets("service=web"));
+        Eventually.until(() -> find("web").instances().size() == AGENTS - doomed.size());
+        assertEquals(AGENTS, Eventually.read(() -> targets("service=web"), listed -> listed >= 0));
         try (DnsClient dns = new DnsClient(seeker())) {
             assertEquals(DnsClient.SERVFAIL, dns.query("late.service.murmur").code(), "a lost group may still have it");
         }
@@ -222,11 +222,12 @@ class TreeServicesIT {
         SWARM.agents().stream()
                 .filter(agent -> !agent.equals(seeker()))
                 .forEach(agent -> agent.node().kill());
-        Eventually.until(() ->
-                "cut_off".equals(Objects.requireNonNull(find("web").coverage()).reason()));
-        InstancesDocument stale = find("web");
+        InstancesDocument stale = Eventually.read(
+                () -> find("web"),
+                found -> "cut_off"
+                        .equals(Objects.requireNonNull(found.coverage()).reason()));
         assertTrue(stale.instances().size() > others && stale.instances().size() <= known, stale.toString());
-        assertTrue(Objects.requireNonNull(stale.coverage()).ageMillis() > 0);
+        Eventually.until(() -> Objects.requireNonNull(find("web").coverage()).ageMillis() > 0);
         assertEquals(-1, targets("service=web"));
         try (DnsClient dns = new DnsClient(seeker())) {
             assertTrue(dns.query("web.service.murmur").answers() > others);

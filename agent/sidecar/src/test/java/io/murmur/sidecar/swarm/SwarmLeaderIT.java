@@ -88,10 +88,7 @@ class SwarmLeaderIT {
     }
 
     private void start(String yaml) {
-        for (int i = 0; i < 6; i++) {
-            swarm.start(swarm.config(TestSwarm.TREE, yaml), voter(i));
-        }
-        swarm.awaitTree();
+        swarm.startTree(6, _ -> yaml, this::voter);
     }
 
     @Test
@@ -137,8 +134,7 @@ class SwarmLeaderIT {
         String id = Encodings.hex(
                 Objects.requireNonNull(doomed.getFirst().node().view().leadership())
                         .group());
-        doomed.forEach(agent -> agent.node().kill());
-        doomed.forEach(swarm::stop);
+        swarm.kill(doomed);
 
         for (Sidecar agent : swarm.agents()) {
             Eventually.until(() -> agent.node().troubles().reason(Trouble.LOST).contains(id));

@@ -17,6 +17,7 @@ import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.NodeDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -89,22 +90,19 @@ class TreeIT {
         for (Sidecar sidecar : rest) {
             CountDocument count = awaitCount(sidecar, AGENTS - 1);
             assertEquals(0, count.height());
-            assertFalse(count.partial());
             awaitHolders(sidecar, AGENTS - 1);
         }
     }
 
-    /** Waits until this agent reports the given count and full convergence. */
-    private static CountDocument awaitCount(Sidecar agent, int agents) throws IOException, InterruptedException {
-        CountDocument count;
-        do {
-            count = Json.read(Requests.to(agent).get("/v1/count").body(), CountDocument.class);
-        } while (count.live() != agents || !Double.valueOf(1).equals(count.share()));
-        return count;
+    /** Waits until this agent reports the given count, not as partial, and full convergence. */
+    private static CountDocument awaitCount(Sidecar agent, int agents) throws Exception {
+        return Eventually.read(
+                () -> Json.read(Requests.to(agent).get("/v1/count").body(), CountDocument.class),
+                count -> count.live() == agents && Double.valueOf(1).equals(count.share()) && !count.partial());
     }
 
     /** Waits until all agents are known to have the entry, then checks the command's output. */
-    private static void awaitHolders(Sidecar agent, int agents) throws IOException, InterruptedException {
+    private static void awaitHolders(Sidecar agent, int agents) throws Exception {
         await(agent, "/v1/count/greeting", "\"holders\":" + agents);
         StringWriter out = new StringWriter();
         PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
@@ -121,7 +119,7 @@ class TreeIT {
     }
 
     /** Waits until the leader counts all members, then checks its view of the group. */
-    private static void awaitSummary(Sidecar leader, int members) throws IOException, InterruptedException {
+    private static void awaitSummary(Sidecar leader, int members) throws Exception {
         await(leader, "/v1/tree", "\"live\":" + members);
         TreeDocument tree = Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class);
         GroupDocument group = tree.groups().getFirst();
@@ -212,11 +210,11 @@ class TreeIT {
     }
 
     /** Waits until all other agents are in the group's configuration, which is when they become deputies. */
-    private void awaitDeputies(Sidecar leader) throws IOException, InterruptedException {
-        TreeDocument tree;
-        do {
-            tree = Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class);
-        } while (tree.groups().getFirst().deputies().size() < swarm.agents().size() - 1);
+    private void awaitDeputies(Sidecar leader) throws Exception {
+        var _ = Eventually.read(
+                () -> Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class),
+                tree -> tree.groups().getFirst().deputies().size()
+                        >= swarm.agents().size() - 1);
     }
 
     // --- the swarm -------------------------------------------------------------------------------------------------
@@ -245,11 +243,8 @@ class TreeIT {
         return found;
     }
 
-    private static void await(Sidecar agent, String path, String expected) throws IOException, InterruptedException {
-        String body;
-        do {
-            body = Requests.to(agent).get(path).body();
-        } while (!body.contains(expected));
+    private static void await(Sidecar agent, String path, String expected) throws Exception {
+        var _ = Eventually.read(() -> Requests.to(agent).get(path).body(), body -> body.contains(expected));
     }
 
     private static LeaderDocument leader(Sidecar agent) {

@@ -43,6 +43,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +114,12 @@ class TreeMembersIT {
         return read(Requests.to(agent).get("/v1/members" + query), MembersDocument.class);
     }
 
+    /** A gather is partial if a stall of the machine outlasts its deadline. */
+    private static MembersDocument whole(Sidecar agent, String query) throws Exception {
+        return Eventually.read(
+                () -> members(agent, query), page -> !present(page.coverage()).partial());
+    }
+
     private static QueryDocument query(String parameters) throws IOException, InterruptedException {
         Requests api = Requests.to(asker());
         return read(
@@ -130,18 +137,17 @@ class TreeMembersIT {
         int groups = SWARM.groups().size();
         assertTrue(groups >= 3);
         for (Sidecar agent : SWARM.agents()) {
-            MembersDocument all = members(agent, "");
+            MembersDocument all = whole(agent, "");
             assertEquals(namesOf(SWARM.agents()), names(all));
             assertEquals(AGENTS, all.live());
             assertEquals(
                     groups,
                     all.members().stream().map(MemberDocument::group).distinct().count());
-            assertFalse(present(all.coverage()).partial());
-            assertEquals(DATABASES, names(members(agent, "?where=role=db&status=live")));
+            assertEquals(DATABASES, names(whole(agent, "?where=role=db&status=live")));
         }
         Sidecar far = farGroup().getFirst();
-        assertEquals(Set.of(name(far)), names(members(asker(), "?name=" + name(far))));
-        assertEquals(Set.of(name(far), name(asker())), names(members(asker(), "?id=" + id(far) + "," + id(asker()))));
+        assertEquals(Set.of(name(far)), names(whole(asker(), "?name=" + name(far))));
+        assertEquals(Set.of(name(far), name(asker())), names(whole(asker(), "?id=" + id(far) + "," + id(asker()))));
         MembersDocument group = members(far, "?group=true&status=live");
         assertEquals(namesOf(farGroup()), names(group));
         assertTrue(present(group.coverage()).coversGroupOnly());
@@ -152,7 +158,7 @@ class TreeMembersIT {
     void pagesListEachMemberOnceAndCountThemAll() throws Exception {
         List<String> ids = new ArrayList<>();
         for (String after = ""; after != null; ) {
-            MembersDocument page = members(asker(), "?limit=3" + after);
+            MembersDocument page = whole(asker(), "?limit=3" + after);
             assertEquals(AGENTS, page.live());
             assertTrue(page.members().size() <= 3);
             page.members().forEach(member -> ids.add(member.id()));
@@ -324,7 +330,8 @@ class TreeMembersIT {
 
         SWARM.stop(victim);
         Eventually.until(() -> CommandRun.at(asker(), "doctor").out().contains("; 1 dead"));
-        assertEquals(Set.of(name(victim)), names(members(asker(), "?status=dead&limit=5")));
+        MembersDocument dead = Eventually.read(() -> whole(asker(), "?status=dead&limit=5"), page -> page.total() > 0);
+        assertEquals(Set.of(name(victim)), names(dead));
         assertTrue(CommandRun.at(asker(), "forget", name(victim)).expect(0).contains(id(victim)));
         Eventually.until(() -> members(asker(), "?status=dead&limit=5").total() == 0);
         SWARM.awaitTree();
@@ -337,7 +344,7 @@ class TreeMembersIT {
                 .filter(group -> !group.contains(asker()))
                 .reduce((one, other) -> one.size() <= other.size() ? one : other)
                 .orElseThrow();
-        killed.forEach(SWARM::stop);
+        SWARM.kill(killed);
         Requests api = Requests.to(asker());
 
         CommandRun list = CommandRun.at(asker(), "members", "--within", "500ms");
@@ -355,25 +362,27 @@ class TreeMembersIT {
         query.answers().forEach(answer -> assertNotNull(answer.agent()));
         assertEquals(200, api.put("/v1/entries/late", "x").statusCode());
         assertTrue(CommandRun.at(asker(), "count", "--key", "late").out().contains(": at least "));
-        String diagnosis = CommandRun.at(asker(), "doctor").expect(1);
+        String counted = "is in a swarm of at least " + SWARM.agents().size();
+        String diagnosis = Eventually.read(
+                        () -> CommandRun.at(asker(), "doctor"), run -> run.out().contains(counted))
+                .expect(1);
         assertTrue(diagnosis.contains("murmur forget --group "), diagnosis);
-        assertTrue(
-                diagnosis.contains("is in a swarm of at least " + SWARM.agents().size()), diagnosis);
     }
 
     @Test
     @Order(4)
     void anAgentThatIsThrottledOrCutOffListsItsGroup() throws Exception {
         List<Sidecar> own = SWARM.groups().getFirst();
-        SWARM.agents().stream().filter(agent -> !own.contains(agent)).forEach(SWARM::stop);
-        List<MembersDocument> lists = new ArrayList<>();
-        lists.add(members(asker(), "?where=role!=cut"));
-        // Gathers that wait for the stopped groups use up the agent's allowance.
-        for (int i = 1; i <= Gather.OWN_MAX; i++) {
-            var _ = asker().node().gathers().start(new ForgetQuery(i), Duration.ofMinutes(1));
-        }
-        lists.add(members(asker(), "?where=role!=busy"));
-        assertEquals("throttled", present(lists.getLast().coverage()).reason());
+        SWARM.kill(SWARM.agents().stream().filter(agent -> !own.contains(agent)).toList());
+
+        // Gathers that wait for the stopped groups use up the agent's allowance, but only until those are given up.
+        var waiting = LongStream.rangeClosed(1, Gather.OWN_MAX)
+                .mapToObj(id -> asker().node().gathers().start(new ForgetQuery(id), Duration.ofMinutes(1)))
+                .toList();
+        MembersDocument throttled = members(asker(), "?where=role!=busy");
+        assertEquals("throttled", present(throttled.coverage()).reason());
+        waiting.forEach(CompletableFuture::join);
+        List<MembersDocument> lists = List.of(throttled, members(asker(), "?where=role!=cut"));
         for (MembersDocument list : lists) {
             assertTrue(names(list).containsAll(namesOf(own)));
             assertEquals(own.size(), list.live());

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.swarm;
 
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,14 +15,15 @@ class TreeRestartIT {
     @Test
     void theGroupsFindEachOtherAfterAllAgentsRestartWithoutSeeds(@TempDir Path folder) {
         try (TestSwarm swarm = new TestSwarm()) {
-            IntFunction<String> disk = number -> "{store: {dataDir: '%s'}}".formatted(folder.resolve("a" + number));
-            List<Sidecar> first = swarm.startTree(9, disk);
-            List<String> addresses = first.stream().map(TestSwarm::address).toList();
+            List<Integer> ports = Ports.free(9);
+            IntFunction<String> own = i -> "{agent: {name: agent-%d, bind: '127.0.0.1:%d'}, store: {dataDir: '%s'}}"
+                    .formatted(i, ports.get(i), folder.resolve("a" + i));
+            List<Sidecar> first = swarm.startTree(ports.size(), own);
+
             first.forEach(swarm::stop);
 
             for (int i = 0; i < first.size(); i++) {
-                String agent = "{agent: {name: agent-%d, bind: '%s', join: []}}".formatted(i, addresses.get(i));
-                swarm.start(swarm.config(TestSwarm.TREE, disk.apply(i), agent));
+                swarm.start(swarm.config(TestSwarm.TREE, own.apply(i), "{agent: {join: []}}"));
             }
             swarm.awaitTree();
         }

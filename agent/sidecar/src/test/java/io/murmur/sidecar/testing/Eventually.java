@@ -1,9 +1,10 @@
 package io.murmur.sidecar.testing;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** Polls a condition on real agents, yielding the CPU to them in between. */
 public final class Eventually {
@@ -18,12 +19,28 @@ public final class Eventually {
         boolean holds() throws E;
     }
 
+    /** A value that changes over time. */
+    @FunctionalInterface
+    public interface Read<T, E extends Exception> {
+        T get() throws E;
+    }
+
+    /** Reads until a value matches, and returns that value: a second read might differ. Fails as {@link #until} does. */
+    public static <T, E extends Exception> T read(Read<T, E> read, Predicate<? super T> wanted) throws E {
+        long start = System.nanoTime();
+        T value = read.get();
+        while (!wanted.test(value)) {
+            if (Thread.interrupted() || System.nanoTime() - start > TIMEOUT_NANOS) {
+                fail("timed out at " + value);
+            }
+            LockSupport.parkNanos(STEP_NANOS);
+            value = read.get();
+        }
+        return value;
+    }
+
     /** Blocks until a condition holds. Fails after two minutes, or when the test's timeout interrupts it. */
     public static <E extends Exception> void until(Awaited<E> condition) throws E {
-        long start = System.nanoTime();
-        while (!condition.holds()) {
-            assertFalse(Thread.interrupted() || System.nanoTime() - start > TIMEOUT_NANOS, "timed out");
-            LockSupport.parkNanos(STEP_NANOS);
-        }
+        var _ = read(condition::holds, holds -> holds);
     }
 }

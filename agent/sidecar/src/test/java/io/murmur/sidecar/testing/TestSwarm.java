@@ -13,6 +13,7 @@ import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.TallyQuery;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.node.Counted;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.run.Sidecar;
@@ -39,6 +40,8 @@ public final class TestSwarm implements AutoCloseable {
             "{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2, report: 500ms}}";
 
     private static final int BYSTANDERS = 9;
+    private static final int FIRST_SPLIT = 5;
+    private static final int GROUP_SIZE = 3;
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(YAMLParser.Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS)
             .build();
@@ -49,8 +52,9 @@ public final class TestSwarm implements AutoCloseable {
     private int started;
 
     /**
-     * Returns a swarm without {@link #agents}. A tree already has three groups of bystanders, and each agent that
-     * starts joins the group with the fewest of the test's agents.
+     * Returns a swarm without {@link #agents}. A tree already has three groups of three bystanders, and each agent
+     * that starts joins the group with the fewest of the test's agents. The fourth thus joins the first's group, and
+     * splits it at random.
      */
     public static TestSwarm of(Topology topology) {
         TestSwarm swarm = new TestSwarm();
@@ -110,17 +114,39 @@ public final class TestSwarm implements AutoCloseable {
     }
 
     /**
-     * Starts agents in a tree with groups of at most four, and blocks until it has settled. Nine give three groups or
-     * more.
+     * Starts agents in a tree with groups of at most four, and blocks until it has settled. The sizes of the groups do
+     * not depend on chance: five agents give 3 and 2, and more give as many groups of three as possible. Such a group
+     * keeps its quorum if one member fails, and takes one more member without a split.
      *
      * @param yaml the settings of the agent with each number, as in {@link #start}
      */
     public List<Sidecar> startTree(int size, IntFunction<String> yaml) {
+        return startTree(size, yaml, _ -> new Observer() {});
+    }
+
+    public List<Sidecar> startTree(int size, IntFunction<String> yaml, IntFunction<Observer> observer) {
         for (int i = 0; i < size; i++) {
-            start(config(TREE, yaml.apply(i)));
+            String placement = i < FIRST_SPLIT ? "{}" : growTo(size / GROUP_SIZE);
+            start(config(TREE, placement, yaml.apply(i)), observer.apply(i));
         }
         awaitTree();
+        Eventually.until(() -> isCounted() && groups().stream().allMatch(group -> agree(group, Scope.GROUP)));
         return agents();
+    }
+
+    /** Places the next agent in the largest group until that has split often enough, and then in the smallest. */
+    private String growTo(int count) {
+        awaitTree();
+        List<List<Sidecar>> groups = groups();
+        Comparator<List<Sidecar>> bySize = Comparator.comparingInt(List::size);
+        return joining(groups.size() < count ? Collections.max(groups, bySize) : Collections.min(groups, bySize));
+    }
+
+    /** Returns whether the leaders' periodic reports, which lag behind gathers, include all agents. */
+    private boolean isCounted() {
+        return agents.getFirst().node().count().join() instanceof Counted.Answered(var headcount)
+                && !headcount.partial()
+                && headcount.summary().live() == size();
     }
 
     public List<Sidecar> startTree(int size, String yaml) {
@@ -166,11 +192,16 @@ public final class TestSwarm implements AutoCloseable {
         return group.stream().filter(agents::contains).count();
     }
 
-    /** Returns the settings that place the next agent among the bystanders: it takes its seed's offer, however slow. */
+    /** Returns the settings that place the next agent among the bystanders. */
     private String placement() {
         List<Sidecar> group = Collections.min(
                 groups(), Comparator.comparingLong(this::ownAgents).thenComparingInt(List::size));
-        return "{agent: {join: ['%s'], leave: 100ms}, tree: {near: 10s}}".formatted(address(group.getLast()));
+        return joining(group);
+    }
+
+    /** Returns the settings with which an agent joins a group: it takes its seed's offer, however slow. */
+    private static String joining(List<Sidecar> group) {
+        return "{agent: {join: ['%s']}, tree: {near: 10s}}".formatted(address(group.getLast()));
     }
 
     /** Returns the configuration of the next agent. Later YAML documents override earlier ones. */
@@ -182,7 +213,7 @@ public final class TestSwarm implements AutoCloseable {
     public Config config(Map<String, String> variables, String... overrides) {
         List<String> documents = new ArrayList<>(List.of(overrides));
         if (!bystanders.isEmpty()) {
-            documents.addAll(List.of(TREE, placement()));
+            documents.addAll(List.of(TREE, placement(), "{agent: {leave: 100ms}}"));
         }
         String seed = agents.isEmpty() ? "" : "'" + address(agents.getFirst()) + "'";
         String defaults = "{agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}, api: {bind: '127.0.0.1:0'}}"
@@ -226,11 +257,15 @@ public final class TestSwarm implements AutoCloseable {
 
     /** Blocks until all agents have the same entries of scope swarm. */
     public void awaitConvergence() {
-        Eventually.until(() -> all().stream()
-                        .map(agent -> agent.node().view().state().root(Scope.SWARM, new Hasher()))
+        Eventually.until(() -> agree(all(), Scope.SWARM));
+    }
+
+    private static boolean agree(List<Sidecar> some, Scope scope) {
+        return some.stream()
+                        .map(agent -> agent.node().view().state().root(scope, new Hasher()))
                         .distinct()
                         .count()
-                == 1);
+                == 1;
     }
 
     /** Removes the test's agents, and keeps the bystanders for the next test. */
@@ -243,6 +278,12 @@ public final class TestSwarm implements AutoCloseable {
     public void stop(Sidecar agent) {
         agents.remove(agent);
         agent.close();
+    }
+
+    /** Stops some agents at once, so that none has time to notice that another has failed. */
+    public void kill(List<Sidecar> some) {
+        some.forEach(agent -> agent.node().kill());
+        some.forEach(this::stop);
     }
 
     /** Stops an agent after it has left the swarm. */
