@@ -159,13 +159,21 @@ class EntriesIT {
         assertEquals("its own", own.list("mo").findFirst().orElseThrow().text());
 
         SwarmEntries elsewhere = swarm.farthest().entries().writtenBy("agent-0");
-        while (elsewhere.get("mood").isEmpty()) {
-            Thread.onSpinWait();
-        }
+        LocalSwarm.await(() -> has(elsewhere, "mood"));
         MurmurException error = assertThrows(MurmurException.class, () -> elsewhere.put("mood", "false"));
         assertEquals("key-owner", error.kind());
         assertEquals(Optional.empty(), elsewhere.get("nothing"));
         assertFalse(elsewhere.delete("nothing"));
+    }
+
+    /** In a tree, the writer is not found while the search for its name is partial. */
+    private static boolean has(SwarmEntries entries, String key) {
+        try {
+            return entries.get(key).isPresent();
+        } catch (MurmurException e) {
+            assertEquals("not-found", e.kind());
+            return false;
+        }
     }
 
     @Test

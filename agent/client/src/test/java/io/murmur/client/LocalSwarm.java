@@ -13,10 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Real agents on loopback, each with its API. */
 final class LocalSwarm implements AutoCloseable {
+
+    private static final int GROUP_MAX = 4;
+    private static final int GROUP_MIN = 2;
     private final Keyring keyring = Keyring.of("client", List.of(Keyring.generate(new SecureRandom())));
     private final String topology;
     private final String settings;
@@ -36,26 +41,41 @@ final class LocalSwarm implements AutoCloseable {
         return new LocalSwarm("hierarchical", "").with(agents);
     }
 
-    /** Starts a tree with groups of at most four, and waits until each agent can list all agents. */
+    /** Starts a tree with groups of at most four, and waits until it has settled. */
     static LocalSwarm tree(int agents) throws Exception {
-        LocalSwarm swarm = new LocalSwarm("hierarchical", "tree: {groupMax: 4, groupMin: 2, report: 500ms}");
+        LocalSwarm swarm = new LocalSwarm(
+                "hierarchical", "tree: {groupMax: %d, groupMin: %d, report: 500ms}".formatted(GROUP_MAX, GROUP_MIN));
         while (swarm.agents.size() < agents) {
             swarm.add(0);
         }
-        for (int i = 0; i < agents; i++) {
-            while (!isInWholeTree(swarm.client(i), agents)) {
-                LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-                assertFalse(Thread.interrupted(), "timed out");
-            }
-        }
+        await(() -> IntStream.range(0, agents).allMatch(i -> seesSettledTree(swarm.client(i), agents)));
         return swarm;
     }
 
-    private static boolean isInWholeTree(MurmurClient client, int agents) {
-        SwarmCoverage coverage = client.findMembers().page(1).coverage();
-        return !coverage.isPartial()
-                && coverage.agents() == agents
-                && client.health().members() <= 4;
+    /** Returns whether an agent lists all agents, and no group is due to split or merge. */
+    private static boolean seesSettledTree(MurmurClient client, int agents) {
+        MemberPage all = client.findMembers().live().page(agents);
+        if (all.coverage().isPartial()
+                || all.coverage().agents() != agents
+                || client.health().members() > GROUP_MAX) {
+            return false;
+        }
+        List<Long> sizes = all.members().stream()
+                .collect(Collectors.groupingBy(SwarmMember::group, Collectors.counting()))
+                .values()
+                .stream()
+                .sorted()
+                .toList();
+        return sizes.size() > 1 && (sizes.get(0) >= GROUP_MIN || sizes.get(0) + sizes.get(1) > GROUP_MAX);
+    }
+
+    /** Polls until a condition holds. Fails after two minutes, or when the test's timeout interrupts it. */
+    static void await(BooleanSupplier condition) {
+        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        while (!condition.getAsBoolean()) {
+            assertFalse(Thread.interrupted() || System.nanoTime() - end > 0, "timed out");
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
     }
 
     /** Starts agents, and waits until they know each other. */
@@ -66,9 +86,7 @@ final class LocalSwarm implements AutoCloseable {
         for (int i = 0; i < wanted; i++) {
             MurmurClient client = client(i);
             client.awaitReady(Duration.ofMinutes(1));
-            while (client.health().members() < wanted) {
-                Thread.onSpinWait();
-            }
+            await(() -> client.health().members() >= wanted);
         }
         return this;
     }

@@ -19,7 +19,7 @@ class MembersIT {
     void aSearchCoversEveryGroupOrSaysThatItDoesNot() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.tree(AGENTS)) {
             MurmurClient client = swarm.client(0);
-            MemberSearch search = client.findMembers();
+            MemberSearch search = client.findMembers().within(Duration.ofSeconds(30));
             List<SwarmMember> all = search.live().stream().toList();
             assertEquals(AGENTS, all.size());
             assertTrue(client.members().stream().filter(SwarmMember::isLive).count() < AGENTS);

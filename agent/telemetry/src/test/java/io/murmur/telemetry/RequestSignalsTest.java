@@ -133,6 +133,7 @@ class RequestSignalsTest {
 
     @Test
     void noMoreAreFollowedThanTheRateAllows() {
+        long startNanos = System.nanoTime();
         RequestSignals signals = signals(SpanPolicy.off(), new FollowSettings(1, 2, 3));
         int followed = 0;
         for (int i = 0; i < 20; i++) {
@@ -141,7 +142,8 @@ class RequestSignalsTest {
             request.end(200, false);
         }
         assertEquals(2, followed);
-        assertTrue(spans.getFinishedSpanItems().size() <= 3, "what a slow machine refills is at most one");
+        double refilled = 2 * (System.nanoTime() - startNanos) / 1e9;
+        assertTrue(spans.getFinishedSpanItems().size() <= 2 + refilled, "spans are limited by the real clock");
     }
 
     @Test

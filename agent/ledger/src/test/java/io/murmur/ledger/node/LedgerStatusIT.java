@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerMachine;
+import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.PartitionRecords;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -99,6 +101,9 @@ class LedgerStatusIT {
                     .transact(List.of(new LedgerStep.Call("gated", "p", Bytes.NONE)))
                     .join();
             cluster.machine = new Gated("gated", gate);
+            // c receives the whole log, so it could win an election, and would then be no follower.
+            cluster.pacing =
+                    new LedgerSettings.Pacing(Duration.ofMinutes(10), Duration.ofSeconds(30), Duration.ofHours(1), 50);
             cluster.start("c");
             try {
                 cluster.await(

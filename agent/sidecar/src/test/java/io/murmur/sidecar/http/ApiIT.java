@@ -15,6 +15,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class ApiIT extends InBothTopologies {
 
     @Override
     protected void startAgents() {
-        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
+        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16}}"));
         assertTrue(api.address().getAddress().isLoopbackAddress());
     }
 
@@ -300,15 +301,18 @@ class ApiIT extends InBothTopologies {
     }
 
     @Test
-    void membersHealthAndVersionDescribeThisAgent() throws IOException, InterruptedException {
-        MembersDocument members = Json.read(api.get("/v1/members").body(), MembersDocument.class);
-        assertEquals(swarm.size(), members.live());
-        assertTrue(members.members().stream()
+    void membersHealthAndVersionDescribeThisAgent() throws Exception {
+        Eventually.until(() -> members().live() == swarm.size());
+        assertTrue(members().members().stream()
                 .anyMatch(member -> member.self() && member.name().equals("it")));
         assertEquals(200, api.get("/v1/health/live").statusCode());
         assertEquals(200, api.get("/v1/health/ready").statusCode());
         assertNotEquals(-1, api.get("/v1/version").body().indexOf("\"version\":\"test\""));
         api.put("/v1/entries/alone", "x");
         assertTrue(api.get("/v1/convergence/alone").body().contains("share"));
+    }
+
+    private MembersDocument members() throws IOException, InterruptedException {
+        return Json.read(api.get("/v1/members").body(), MembersDocument.class);
     }
 }

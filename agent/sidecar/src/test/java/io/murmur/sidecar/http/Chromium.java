@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.sidecar.process.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -105,15 +106,19 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         throw new IOException("the browser did not start; see " + file.resolveSibling("../browser.log"));
     }
 
+    /** Waits for the first page, which the browser opens after it has started to listen. */
     private URI page(int port) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/json"))
                 .build();
-        for (JsonNode target :
-                JSON.readTree(http.send(request, BodyHandlers.ofString()).body())) {
-            if (target.get("type").asText().equals("page")) {
-                return URI.create(target.get("webSocketDebuggerUrl").asText());
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        do {
+            for (JsonNode target :
+                    JSON.readTree(http.send(request, BodyHandlers.ofString()).body())) {
+                if (target.get("type").asText().equals("page")) {
+                    return URI.create(target.get("webSocketDebuggerUrl").asText());
+                }
             }
-        }
+        } while (System.nanoTime() < end && !process.waitFor(50, TimeUnit.MILLISECONDS));
         throw new IOException("the browser has no page");
     }
 
@@ -234,9 +239,13 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
 
     @Override
     public void close() {
+        List<ProcessHandle> children = process.descendants().toList();
         process.destroy(); // SIGTERM lets the browser shut down cleanly
         process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join();
         process.destroyForcibly().onExit().join();
+        // They outlive the browser, and would write to its profile while the test deletes it.
+        children.forEach(ProcessHandle::destroyForcibly);
+        children.forEach(child -> Processes.awaitEnd(Long.toString(child.pid())));
         socket.abort();
         http.close();
     }

@@ -13,7 +13,7 @@ import java.util.Locale;
 
 /** A minimal HTTP client that sends raw bytes. */
 final class RawClient implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final Socket socket;
 

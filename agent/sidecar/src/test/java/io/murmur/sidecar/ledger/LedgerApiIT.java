@@ -25,6 +25,7 @@ import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionsDocument;
+import io.murmur.sidecar.testing.Eventually;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +136,7 @@ public class LedgerApiIT {
                 transact(writes).results().stream()
                         .map(LedgerKeyDocument::value)
                         .toList());
-        assertTrue(Files.readString(folder.resolve("audit")).contains("\"keys\":[\"n\",\"p\"]"));
+        Eventually.until(() -> Files.readString(folder.resolve("audit")).contains("\"keys\":[\"n\",\"p\"]"));
     }
 
     @Test

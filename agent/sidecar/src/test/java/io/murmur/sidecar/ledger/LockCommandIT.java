@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code murmur lock} with real commands, signals and terminals. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LockCommandIT {
-    private static final String TTL = "4s";
+    /** A holder survives an election or a pause of half this time, and a twelfth is the margin for killing its command. */
+    private static final String TTL = "10s";
 
     @TempDir
     private static Path folder = Path.of("");

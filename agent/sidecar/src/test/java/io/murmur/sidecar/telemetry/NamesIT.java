@@ -68,6 +68,10 @@ class NamesIT {
                     missing.removeAll(set == MetricSet.ALL ? ALIASES : Set.of());
                     return missing;
                 });
+                run.await(
+                        "the names that only the Collector has",
+                        () -> names(ObservedSwarm.series(collector.metricsUrl()), agent)
+                                .containsAll(set == MetricSet.ALL ? COLLECTOR_ONLY : Set.of()));
                 Set<String> more = names(ObservedSwarm.series(collector.metricsUrl()), agent);
                 more.removeAll(names(ObservedSwarm.series(own), agent));
                 assertEquals(set == MetricSet.ALL ? COLLECTOR_ONLY : Set.of(), more);

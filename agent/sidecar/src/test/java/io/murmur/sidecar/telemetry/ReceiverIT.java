@@ -62,6 +62,7 @@ class ReceiverIT {
         String down = "cannot export telemetry to " + receiver + "/v1/";
         String back = "telemetry export to " + receiver + " recovered after ";
         try (Program ada = Launched.start(directory, "ada", settings(), "--bind", "127.0.0.1:0")) {
+            ada.awaitOk(URI.create("http://" + api + "/v1/health/ready")); // exports start before the API
             ada.await("the outage", () -> ada.log().contains(down));
             assertTrue(ada.log().contains(": connection failed."), ada.log());
             JsonNode health = health();
