@@ -164,10 +164,11 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
 
     /** Waits until an expression is true. Errors are ignored, since a page may still be loading. */
     void await(String expression) throws Exception {
-        String probe = "new Promise(done => setTimeout(() => done(Boolean(" + expression + ")), 50))";
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!tryEvaluate(probe).at("/result/result/value").asBoolean()) {
-            if (System.nanoTime() > end) {
+        while (!tryEvaluate("Boolean(" + expression + ")")
+                .at("/result/result/value")
+                .asBoolean()) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
                 throw new AssertionError(
                         "still not " + expression + ". The page shows: " + evaluate("document.body.innerText"));
             }
