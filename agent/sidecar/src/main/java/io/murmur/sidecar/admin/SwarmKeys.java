@@ -32,7 +32,7 @@ public final class SwarmKeys {
             new TallyQuery(MemberFilter.live(Zone.NONE, List.of()), TallyQuery.By.KEYS);
 
     /** How long a step waits for all agents. The response then shows which ones lag behind. */
-    private static final long STEP_TIMEOUT_MILLIS = 5_000;
+    static final long STEP_TIMEOUT_MILLIS = 5_000;
 
     private static final long POLL_MILLIS_FLAT = 50;
     /** Each poll of a tree is a gather. */

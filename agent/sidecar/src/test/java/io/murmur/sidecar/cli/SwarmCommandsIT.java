@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.telemetry.vocabulary.Build;
@@ -35,6 +36,12 @@ class SwarmCommandsIT {
                 .allMatch(one -> SWARM.agents().stream()
                         .allMatch(other ->
                                 one.services().condition(other.node().self().id()) != null)));
+        for (Sidecar agent : SWARM.agents()) { // tags spread as entries of their own
+            Eventually.until(() -> CommandRun.at(agent, "choose", "2", "--where", "role=web")
+                                    .code()
+                            == 0
+                    && CommandRun.at(agent, "choose", "--where", "role=db").code() == 0);
+        }
     }
 
     @AfterAll

@@ -1,14 +1,16 @@
 package io.murmur.sidecar.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.Main;
+import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,9 +20,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -101,7 +105,7 @@ final class Newcomer implements AutoCloseable {
         agents.add(new Agent(shell("exec " + line, log), log, line.contains("--topology hierarchical")));
     }
 
-    /** Waits until all agents are members of the swarm and can do what they are asked. */
+    /** Waits until all agents are ready members of the swarm, and have the same entries. */
     private void awaitAgents() throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         for (Agent agent : agents) {
@@ -116,6 +120,20 @@ final class Newcomer implements AutoCloseable {
                 Eventually.until(() -> listsAllAgents(Files.readString(agent.log)));
             }
         }
+        Eventually.until(this::haveSameEntries);
+    }
+
+    /** A page reads at one agent what it has just written at another. */
+    private boolean haveSameEntries() throws IOException {
+        Set<String> roots = new HashSet<>();
+        for (Agent agent : agents) {
+            Matcher api = API.matcher(Files.readString(agent.log));
+            assertTrue(api.find(), "a ready agent has an API");
+            String health = CommandResult.of("health", "--json", "--api=" + api.group(1))
+                    .out();
+            roots.add(Json.read(health, HealthDocument.class).swarmRoot());
+        }
+        return roots.size() <= 1;
     }
 
     /** An agent is ready before its leader's next heartbeat names the deputies. A person types more slowly. */
@@ -157,13 +175,8 @@ final class Newcomer implements AutoCloseable {
     }
 
     private String port(String ofThePage) {
-        return ports.computeIfAbsent(ofThePage, _ -> {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                return String.valueOf(socket.getLocalPort());
-            } catch (IOException e) {
-                throw new AssertionError(e);
-            }
-        });
+        return ports.computeIfAbsent(
+                ofThePage, _ -> String.valueOf(Ports.free(1).getFirst()));
     }
 
     private void stopAgents() throws InterruptedException {

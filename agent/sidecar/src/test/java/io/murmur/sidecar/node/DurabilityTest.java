@@ -86,6 +86,8 @@ class DurabilityTest {
             assertNull(rejecting.rejection());
             FaultyDisk.inject(Fault.FULL);
             store.saveIncarnation(1);
+            assertThrows(CompletionException.class, () -> store.saved().join());
+
             assertTrue(String.valueOf(rejecting.rejection()).contains("No space left on device"));
             FaultyDisk.inject(Fault.NONE);
             store.saved().join();

@@ -71,12 +71,17 @@ final class Deployment implements AutoCloseable {
                 .await(
                         "Prometheus sees every agent",
                         () -> !prometheus().query(all).isEmpty());
+        // Until its first scrape Prometheus rightly misses all agents, and an alert ends only at the next evaluation.
+        prometheus.program().await("the alerts of the start-up end", this::isQuiet);
+    }
+
+    private boolean isQuiet() throws Exception {
+        return prometheus().get("/api/v1/alerts").get("alerts").isEmpty();
     }
 
     /** Returns whether the row can reuse this deployment: the layout matches, and no alert is left over. */
     boolean suits(Row row) throws Exception {
-        return row.layout().equals(layout)
-                && prometheus().get("/api/v1/alerts").get("alerts").isEmpty();
+        return row.layout().equals(layout) && isQuiet();
     }
 
     /** Starts an agent on a new machine. */

@@ -153,6 +153,8 @@ class VotingIT {
             }
             swarm.start();
             assertEquals(before, swarm.result(decided));
+            // the last voter has not voted yet, so it may have crashed before it saved the question
+            swarm.await(() -> !swarm.node(QUORUM - 1).decisions().view().open().isEmpty());
             CommandResult failed = swarm.command(0, "vote", open, "reject");
             assertEquals(1, failed.code());
             assertTrue(failed.err().startsWith("murmur: The agent has already voted: "), failed.err());
@@ -222,6 +224,7 @@ class VotingIT {
                     swarm, 0, "Invalid request", "found", swarm.authorityFile().toString());
             String output = swarm.succeedAt(0, "found", founding.toString());
             assertTrue(output.contains("nothing is decided if one voter fails"), output);
+            swarm.await(() -> swarm.node(3).decisions().view().currentEpoch() != null);
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--until=yesterday");
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--choice=one", "--until=1m");
             assertRejected(swarm, 0, "Invalid request: text", "propose", "caf\uFFFD", "--until=1m");
