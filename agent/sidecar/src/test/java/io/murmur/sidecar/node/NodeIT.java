@@ -18,6 +18,7 @@ import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.StoreException;
+import io.murmur.sidecar.testing.Eventually;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -184,16 +185,22 @@ class NodeIT {
             }
             byte[] sealed = new byte[2_000];
             Keyring other = Keyring.of("party", List.of(Keyring.generate(new SecureRandom())));
-            send(outsider, node, sealed, seal(other, sealed, random));
-            swarm.await("another key is counted", () -> swarm.count(OpenResult.OTHER_KEY) > 0);
+            int foreign = seal(other, sealed, random);
+            // repeated, because the flood may have filled the socket's buffer
+            Eventually.until(() -> {
+                send(outsider, node, sealed, foreign);
+                return swarm.count(OpenResult.OTHER_KEY) > 0;
+            });
             // the right key but random plaintext, which the kernel must reject
             for (int i = 0; i < 200; i++) {
                 send(outsider, node, sealed, seal(swarm.keyring(), sealed, random));
             }
             int length = seal(swarm.keyring(), sealed, random);
             sealed[length - 1] ^= 1;
-            send(outsider, node, sealed, length);
-            swarm.await("a forged one is counted", () -> swarm.count(OpenResult.FORGED) > 0);
+            Eventually.until(() -> {
+                send(outsider, node, sealed, length);
+                return swarm.count(OpenResult.FORGED) > 0;
+            });
             NodeSwarm.put(node, "after", "the storm");
             swarm.awaitEverywhere("after", "the storm");
             assertEquals(1, node.view().state().size());
