@@ -4,7 +4,9 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Sends an agent's ballot until it has the asker's receipt. Each turn adds more collectors of the agent's cohort, and at
@@ -14,13 +16,19 @@ final class BallotSender {
     /** The collectors of a turn double up to this number. */
     private static final int WIDTH_MAX = 8;
 
+    /**
+     * The first turn in which the first collectors get the ballot again. A flooded asker drops sums, and reaches those of
+     * later collectors only after the forgeries that rank before them.
+     */
+    private static final int RETURN_TURN = 3;
+
     /** The first turn in which the agent also collects for itself. Later turns get longer. */
     private static final int DIRECT_TURN = 5;
 
     private static final int DOUBLINGS_MAX = 5;
 
-    /** The collectors that may still forward a receipt: those of four full turns. */
-    private static final int AWAITED_MAX = 4 * WIDTH_MAX;
+    /** The collectors that may still forward a receipt: the first ones, and the others of four full turns. */
+    private static final int AWAITED_MAX = 5 * WIDTH_MAX;
 
     private final Census census;
     private final CensusMessage.Ballot ballot;
@@ -50,9 +58,14 @@ final class BallotSender {
         }
         List<Member> collectors = Cohort.collectors(ballot.census(), local.roster(), local.id());
         int width = Math.min(collectors.size(), Math.min(tried + 1, WIDTH_MAX));
-        for (int i = 0; i < width; i++) {
-            send(collectors.get(tried++ % collectors.size()));
+        Set<Member> chosen = new LinkedHashSet<>();
+        if (turn >= RETURN_TURN) {
+            chosen.addAll(collectors.subList(0, width));
         }
+        for (int i = 0; i < width; i++) {
+            chosen.add(collectors.get(tried++ % collectors.size()));
+        }
+        chosen.forEach(this::send);
         if (turn >= DIRECT_TURN) {
             send(local.self());
         }
@@ -61,9 +74,8 @@ final class BallotSender {
     }
 
     private void send(Member collector) {
-        if (!awaited.contains(collector.id())) {
-            awaited.add(collector.id());
-        }
+        awaited.remove(Long.valueOf(collector.id()));
+        awaited.add(collector.id());
         if (awaited.size() > AWAITED_MAX) {
             awaited.removeFirst();
         }
