@@ -111,7 +111,8 @@ final class SwarmOptions {
             names = "--behaviour",
             paramLabel = "KIND",
             description = "What liars do: silent, hiding, accusing, flooding, colluding, impersonating, usurping,"
-                    + " inventing, replaying, forging, rigging, all or tampering. Default: the scenario's, or hiding.")
+                    + " inventing, replaying, forging, rigging, rigging_quietly, all or tampering."
+                    + " Default: the scenario's, or hiding.")
     @Nullable
     Behaviour behaviour;
 

@@ -26,13 +26,15 @@ public enum Behaviour {
     FORGING,
     /** Hides and, in a census, withholds, forges or relays ballots and sums. */
     RIGGING,
-    /** Everything but {@link #TAMPERING} and {@link #SILENT}, which the others exceed. */
+    /** As {@link #RIGGING}, but its own requests show its true root, so gossip backs off once all have an entry. */
+    RIGGING_QUIETLY,
+    /** Everything but {@link #TAMPERING}, {@link #SILENT} and {@link #RIGGING_QUIETLY}, which the others exceed. */
     ALL;
 
     /** Returns whether this behaviour is, or comprises, another. */
     boolean includes(Behaviour other) {
         return switch (this) {
-            case ALL -> other != TAMPERING && other != SILENT;
+            case ALL -> other != TAMPERING && other != SILENT && other != RIGGING_QUIETLY;
             case FORGING ->
                 other == this
                         || other == IMPERSONATING
@@ -40,6 +42,7 @@ public enum Behaviour {
                         || other == INVENTING
                         || other == REPLAYING;
             case RIGGING -> other == this || other == HIDING;
+            case RIGGING_QUIETLY -> other == this || RIGGING.includes(other);
             default -> other == this;
         };
     }

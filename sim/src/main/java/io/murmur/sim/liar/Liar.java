@@ -136,7 +136,7 @@ final class Liar implements Interceptor {
                     matches
                             ? FalseWatermark.rootOf(port.agent().state(), claimed, datagram.reach())
                             : FalseWatermark.rootOfNothing(claimed));
-        } else if (behaviour.includes(Behaviour.HIDING)) {
+        } else if (behaviour.includes(Behaviour.HIDING) && (cause != null || behaviour != Behaviour.RIGGING_QUIETLY)) {
             altered.state(
                     datagram.watermark(),
                     cause != null

@@ -86,7 +86,13 @@ final class ScenarioKeys {
             Key.flag(
                     "pairKeys",
                     false,
-                    "whether pair keys prove the sender of each datagram, as with `security.envelopeMin: 3`"));
+                    "whether pair keys prove the sender of each datagram, as with `security.envelopeMin: 3`"),
+            Key.integer(
+                    "slowdown",
+                    1,
+                    1,
+                    Tuning.SLOWDOWN_MAX,
+                    "multiplies `membership.probeInterval`, and `report`, `heartbeat`, `lease`, `vanished` and `orphan` of `tree`, so that an idle swarm costs less to simulate"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");

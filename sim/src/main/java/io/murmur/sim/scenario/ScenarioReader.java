@@ -67,6 +67,7 @@ public final class ScenarioReader {
             "tree-footprint",
             "tree-census",
             "tree-census-rigged",
+            "tree-census-rigged-quiet",
             "tree-census-silent",
             "tree-gathers",
             "tree-gathers-troubled",

@@ -1,10 +1,12 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.hierarchical.election.ElectionSettings;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.spread.SpreadSettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.membership.MembershipSettings;
 
 /**
  * Overrides of the agents' LAN defaults. A value of 0 keeps the default.
@@ -16,6 +18,7 @@ import io.murmur.protocol.gossip.GossipSettings;
  * @param groupMax the maximum size of a group; the minimum is a quarter of it
  * @param bandwidth in a tree, the maximum number of bytes that an agent sends per second
  * @param pairKeys whether pair keys prove the sender of each datagram
+ * @param slowdown the factor on the intervals of probes, reports and heartbeats, and on the timeouts that depend on them
  */
 public record Tuning(
         long tombstoneMillis,
@@ -24,9 +27,13 @@ public record Tuning(
         int datagramsMax,
         int groupMax,
         int bandwidth,
-        boolean pairKeys) {
+        boolean pairKeys,
+        int slowdown) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
+
+    /** A lease lasts at most a minute. */
+    static final int SLOWDOWN_MAX = 40;
 
     /** The agent's default for {@code security.sendersMax}. */
     private static final int PAIRS_MAX = 4_096;
@@ -35,11 +42,11 @@ public record Tuning(
 
     /** Creates overrides that keep the default bandwidth. */
     public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false);
+        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false, 1);
     }
 
     Tuning withPairKeys(boolean used) {
-        return new Tuning(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, bandwidth, used);
+        return new Tuning(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, bandwidth, used, slowdown);
     }
 
     /** Returns the number of pair keys that an agent retains; 0 if it uses none. */
@@ -51,16 +58,63 @@ public record Tuning(
     public Settings settings(int fanout) {
         Settings lan = Settings.lan();
         GossipSettings gossip = lan.gossip().withFanout(fanout).withConvergenceSamples(0);
-        return lan.with(tuned(gossip));
+        return lan.with(tuned(gossip)).with(slowed(lan.membership()));
     }
 
     /** Returns the settings of the tree. */
     HierarchySettings hierarchy() {
         HierarchySettings lan = HierarchySettings.lan();
         SpreadSettings spread = lan.spread();
-        FormationSettings formation = lan.formation();
-        return lan.with(spread.withBounds(bandwidth == 0 ? spread.bandwidth() : bandwidth, payloadsMax, datagramsMax))
-                .with(groupMax == 0 ? formation : formation.withGroups(groupMax, groupMax / 4));
+        FormationSettings formation = slowed(lan.formation());
+        return new HierarchySettings(
+                spread.withBounds(bandwidth == 0 ? spread.bandwidth() : bandwidth, payloadsMax, datagramsMax),
+                slowed(lan.election()),
+                groupMax == 0 ? formation : formation.withGroups(groupMax, groupMax / 4),
+                lan.priority(),
+                lan.intervalNanos());
+    }
+
+    private MembershipSettings slowed(MembershipSettings lan) {
+        return new MembershipSettings(
+                lan.probeIntervalNanos() * slowdown,
+                lan.probeTimeoutNanos(),
+                lan.indirectProbes(),
+                lan.suspicionScale(),
+                lan.suspicionFactorMax(),
+                lan.confirmations(),
+                lan.eagerProbes(),
+                lan.awarenessMax(),
+                lan.joinRetryNanos(),
+                lan.healIntervalNanos(),
+                lan.forgetNanos(),
+                lan.membersMax());
+    }
+
+    private ElectionSettings slowed(ElectionSettings lan) {
+        return new ElectionSettings(
+                lan.heartbeatNanos() * slowdown,
+                lan.leaseNanos() * slowdown,
+                lan.clockDrift(),
+                lan.candidacyNanos(),
+                lan.stepNanos(),
+                lan.spreadNanos(),
+                lan.handOverMargin(),
+                lan.handOverAfterNanos(),
+                lan.directMax(),
+                lan.collectNanos());
+    }
+
+    private FormationSettings slowed(FormationSettings lan) {
+        return new FormationSettings(
+                lan.groupMax(),
+                lan.groupMin(),
+                lan.reportNanos() * slowdown,
+                lan.vanishedNanos() * slowdown,
+                lan.orphanNanos() * slowdown,
+                lan.nearNanos(),
+                lan.forgetNanos(),
+                lan.tellings(),
+                lan.relays());
     }
 
     private GossipSettings tuned(GossipSettings gossip) {

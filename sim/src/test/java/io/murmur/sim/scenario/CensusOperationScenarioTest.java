@@ -50,6 +50,21 @@ class CensusOperationScenarioTest {
     }
 
     @Test
+    void quietLiarsAndSlowTimersLeaveLittleTrafficBesidesTheCensus() {
+        Scenario quiet = ScenarioReader.read("tree-census-rigged-quiet").withAgents(301);
+        assertAnswer("certified: counted 201, needed 201, missing 100", run(quiet, 1, 1));
+
+        Result longer = run(tree("""
+                agents: 301
+                settings: {slowdown: 20}
+                faults: [{kind: lie, from: 0, share: 0.3333334, behaviour: rigging_quietly}]
+                operations: [{kind: census, at: 1, spreadMillis: 60000, expect: {exact: true}}]
+                """), 1, 1);
+        double perSecond = longer.datagramsPerAgent() / longer.swarmSeconds();
+        assertTrue(perSecond < 3, perSecond + " datagrams per agent and second");
+    }
+
+    @Test
     void aRunResumedDuringACensusHasTheSameResult(@TempDir Path directory) {
         Path file = directory.resolve("census");
         Options options = new Options(1, 1, 64, Options.End.HELD);
