@@ -6,12 +6,8 @@ import io.murmur.hierarchical.gather.query.SignedQuery;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.merging.MergingExtension;
-import io.murmur.hierarchical.merging.MergingValues;
-import io.murmur.hierarchical.merging.part.PartKey;
-import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.state.Entry;
@@ -22,13 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a flat swarm: voting, and the agent's part in a switch to a tree. */
-public final class FlatSwarm implements Extension, LegacyAware, Decider, MergingExtension {
-    private final AgentContext local;
+public final class FlatSwarm extends MergingExtension implements LegacyAware, Decider {
     private final FlatSide side;
     private final VotingProtocols voting;
-
-    /** Null until the agent meets a value that merges. */
-    private @Nullable MergingValues merging;
 
     /**
      * Creates the extension.
@@ -37,42 +29,9 @@ public final class FlatSwarm implements Extension, LegacyAware, Decider, Merging
      * @param decisions null if the agent takes no part in decisions
      */
     public FlatSwarm(AgentContext local, FormationSettings tree, @Nullable Decisions decisions) {
-        this.local = local;
+        super(local);
         this.side = new FlatSide(local, tree);
         this.voting = new VotingProtocols(local, decisions);
-    }
-
-    @Override
-    public MergingValues merging() {
-        if (merging == null) {
-            merging = new MergingValues(local);
-        }
-        return merging;
-    }
-
-    @Override
-    public @Nullable Parts parts() {
-        return merging == null ? null : merging.parts();
-    }
-
-    @Override
-    public void onSettled(long settledMillis, long retentionMillis) {
-        if (merging != null) {
-            merging.onSettled(settledMillis, retentionMillis);
-        }
-    }
-
-    @Override
-    public void leave() {
-        if (merging != null) {
-            merging.leave();
-        }
-    }
-
-    private void onPossiblePart(Entry entry) {
-        if (PartKey.isPart(entry)) {
-            merging().onPart(entry);
-        }
     }
 
     /** Signs this agent's answer for the whole swarm, which needs no gather. */

@@ -20,9 +20,6 @@ import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.merging.MergingExtension;
-import io.murmur.hierarchical.merging.MergingValues;
-import io.murmur.hierarchical.merging.part.PartKey;
-import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.Descriptor;
@@ -32,7 +29,6 @@ import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
@@ -49,8 +45,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
-public final class Hierarchy implements Extension, LegacyAware, Decider, MergingExtension {
-    private final AgentContext local;
+public final class Hierarchy extends MergingExtension implements LegacyAware, Decider {
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private final GroupMoves moves;
@@ -60,8 +55,6 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
     private final FactKeeper keeper;
     private final VotingProtocols voting;
 
-    /** Null until the agent meets a value that merges. */
-    private @Nullable MergingValues merging;
     /** Null while no gather or lookup involves this agent. */
     private @Nullable SwarmQueries queries;
     /** Null until a large value, a replica count or an expiring key involves this agent. */
@@ -99,8 +92,8 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
             ElectionStore store,
             ValueInterner interner,
             @Nullable Decisions decisions) {
+        super(local);
         this.voting = new VotingProtocols(local, decisions);
-        this.local = local;
         this.settings = settings;
         this.groups = new LocalGroups(local, settings, store, interner, tree);
         this.facts = new FactIndex(interner);
@@ -208,32 +201,6 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
     @Override
     public TreeDissemination dissemination() {
         return dissemination;
-    }
-
-    @Override
-    public MergingValues merging() {
-        if (merging == null) {
-            merging = new MergingValues(local);
-        }
-        return merging;
-    }
-
-    @Override
-    public @Nullable Parts parts() {
-        return merging == null ? null : merging.parts();
-    }
-
-    @Override
-    public void onSettled(long settledMillis, long retentionMillis) {
-        if (merging != null) {
-            merging.onSettled(settledMillis, retentionMillis);
-        }
-    }
-
-    private void onPossiblePart(Entry entry) {
-        if (PartKey.isPart(entry)) {
-            merging().onPart(entry);
-        }
     }
 
     @Override
@@ -453,9 +420,7 @@ public final class Hierarchy implements Extension, LegacyAware, Decider, Merging
 
     @Override
     public void leave() {
-        if (merging != null) {
-            merging.leave();
-        }
+        super.leave();
         bridged(FlatBridge::leave);
         for (int level = groups.highest(); level >= 0; level--) {
             LocalGroup membership = groups.at(level);
