@@ -2,8 +2,6 @@ package io.murmur.sidecar.cli.merging;
 
 import io.murmur.hierarchical.merging.counter.Counter;
 import io.murmur.hierarchical.merging.part.ValueKind;
-import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.http.Json;
@@ -26,24 +24,13 @@ import picocli.CommandLine.Parameters;
         subcommands = {CounterCommand.Add.class, CounterCommand.Get.class, CounterCommand.Watch.class},
         footerHeading = "%nExamples:%n",
         footer = {"  murmur counter add jobs 3 --id j17", "  murmur counter add jobs -1", "  murmur counter get jobs"})
-public final class CounterCommand extends ApiCommand {
-    @Mixin
-    private PageOptions page = new PageOptions();
-
-    @Override
-    public Integer call() {
-        return page.listNames(this, "/v1/counters");
-    }
-
-    private static String path(String name) {
-        return "/v1/counters/" + Client.escaped(name);
+public final class CounterCommand extends ValueCommand {
+    public CounterCommand() {
+        super(ValueKind.COUNTER, "/v1/counters");
     }
 
     @Command(name = "add", description = "Add to a counter, and print its value at this agent.")
-    static final class Add extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the counter.")
-        private String name = "";
-
+    static final class Add extends Named {
         @Parameters(
                 index = "1",
                 arity = "0..1",
@@ -63,23 +50,20 @@ public final class CounterCommand extends ApiCommand {
         @Override
         public Integer call() {
             String response =
-                    client().post(path(name) + "?" + copies.parameter(), Json.bytes(new AdditionDocument(amount, id)));
+                    client().post(path() + "?" + copies.parameter(), Json.bytes(new AdditionDocument(amount, id)));
             show(response, AddedDocument.class, (added, out) -> out.println(added.value()));
             return 0;
         }
     }
 
     @Command(name = "get", description = "Print the value of a counter.")
-    static final class Get extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the counter.")
-        private String name = "";
-
+    static final class Get extends Named {
         @Mixin
         private ProofOptions proofs = new ProofOptions();
 
         @Override
         public Integer call() {
-            String response = client().get(path(name) + "?" + proofs.parameter());
+            String response = client().get(path() + "?" + proofs.parameter());
             verify(Json.read(response, CounterDocument.class));
             show(response, CounterDocument.class, (counter, out) -> out.println(counter.value()));
             proofs.report(this);
@@ -106,10 +90,7 @@ public final class CounterCommand extends ApiCommand {
     }
 
     @Command(name = "watch", description = "Print the value and then each new one, until interrupted.")
-    static final class Watch extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the counter.")
-        private String name = "";
-
+    static final class Watch extends Named {
         @Mixin
         private WatchOptions watch = new WatchOptions();
 
@@ -117,7 +98,7 @@ public final class CounterCommand extends ApiCommand {
         public Integer call() throws IOException {
             return watch.follow(
                     this,
-                    path(name) + "/watch",
+                    path() + "/watch",
                     CounterDocument.class,
                     counter -> counter.value().toString());
         }

@@ -1,8 +1,6 @@
 package io.murmur.sidecar.cli.merging;
 
 import io.murmur.hierarchical.merging.part.ValueKind;
-import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.merging.MergingDocuments.ExtremeDocument;
@@ -11,28 +9,11 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** The commands for maxima and minima, which differ only in their direction. */
-public abstract class ExtremeCommand extends ApiCommand {
-    private final ValueKind kind;
-    private final String root;
-
-    @Mixin
-    private PageOptions page = new PageOptions();
-
+public abstract class ExtremeCommand extends ValueCommand {
     ExtremeCommand(ValueKind kind, String root) {
-        this.kind = kind;
-        this.root = root;
-    }
-
-    @Override
-    public Integer call() {
-        return page.listNames(this, root);
-    }
-
-    private String path(String name) {
-        return root + "/" + Client.escaped(name);
+        super(kind, root);
     }
 
     @Command(
@@ -65,13 +46,7 @@ public abstract class ExtremeCommand extends ApiCommand {
         }
     }
 
-    abstract static class Offer extends ApiCommand {
-        @ParentCommand
-        private ExtremeCommand parent = new Max();
-
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the value.")
-        private String name = "";
-
+    abstract static class Offer extends Named {
         @Parameters(index = "1", paramLabel = "NUMBER", description = "A signed 64-bit integer.")
         private long number;
 
@@ -80,8 +55,7 @@ public abstract class ExtremeCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            String response =
-                    client().post(parent.path(name) + "?" + copies.parameter(), Json.bytes(new OfferDocument(number)));
+            String response = client().post(path() + "?" + copies.parameter(), Json.bytes(new OfferDocument(number)));
             show(response, ExtremeDocument.class, (extreme, out) -> out.println(extreme.value()));
             return 0;
         }
@@ -94,26 +68,16 @@ public abstract class ExtremeCommand extends ApiCommand {
     static final class Lower extends Offer {}
 
     @Command(name = "get", description = "Print the value.")
-    static final class Get extends ApiCommand {
-        @ParentCommand
-        private ExtremeCommand parent = new Max();
-
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the value.")
-        private String name = "";
-
+    static final class Get extends Named {
         @Mixin
         private ProofOptions proofs = new ProofOptions();
 
         @Override
         public Integer call() {
-            String response = client().get(parent.path(name) + "?" + proofs.parameter());
+            String response = client().get(path() + "?" + proofs.parameter());
             ExtremeDocument found = Json.read(response, ExtremeDocument.class);
             proofs.check(
-                    parent.kind,
-                    name,
-                    found,
-                    found.proofs(),
-                    parts -> ExtremeDocument.of(parts.getFirst(), found.proofs()));
+                    kind(), name, found, found.proofs(), parts -> ExtremeDocument.of(parts.getFirst(), found.proofs()));
             out().println(json() ? response : Long.toString(found.value()));
             proofs.report(this);
             return 0;
@@ -121,23 +85,14 @@ public abstract class ExtremeCommand extends ApiCommand {
     }
 
     @Command(name = "watch", description = "Print the value and then each new one, until interrupted.")
-    static final class Watch extends ApiCommand {
-        @ParentCommand
-        private ExtremeCommand parent = new Max();
-
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the value.")
-        private String name = "";
-
+    static final class Watch extends Named {
         @Mixin
         private WatchOptions watch = new WatchOptions();
 
         @Override
         public Integer call() throws IOException {
             return watch.follow(
-                    this,
-                    parent.path(name) + "/watch",
-                    ExtremeDocument.class,
-                    extreme -> Long.toString(extreme.value()));
+                    this, path() + "/watch", ExtremeDocument.class, extreme -> Long.toString(extreme.value()));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.merging;
 
 import io.murmur.hierarchical.merging.part.ValueKind;
-import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
@@ -40,21 +39,13 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur map put owners billing ada", "  murmur map list owners"})
-public final class MapCommand extends ApiCommand {
-    @Mixin
-    private PageOptions page = new PageOptions();
-
-    @Override
-    public Integer call() {
-        return page.listNames(this, "/v1/maps");
+public final class MapCommand extends ValueCommand {
+    public MapCommand() {
+        super(ValueKind.MAP, "/v1/maps");
     }
 
-    private static String path(String name) {
-        return "/v1/maps/" + Client.escaped(name);
-    }
-
-    private static String path(String name, String field) {
-        return path(name) + "/fields/" + Client.escaped(field) + "?";
+    private static String fieldPath(String mapPath, String field) {
+        return mapPath + "/fields/" + Client.escaped(field) + "?";
     }
 
     static void check(ProofOptions proofs, String name, FieldDocument field) {
@@ -82,10 +73,7 @@ public final class MapCommand extends ApiCommand {
     @Command(
             name = "put",
             description = "Write a field of a map. It replaces every value of the field that this agent has seen.")
-    static final class Put extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
-        private String name = "";
-
+    static final class Put extends Named {
         @Parameters(index = "1", paramLabel = "FIELD", description = "The field to write.")
         private String field = "";
 
@@ -114,7 +102,7 @@ public final class MapCommand extends ApiCommand {
                     ? value.getBytes(StandardCharsets.UTF_8)
                     : new InputFile(String.valueOf(file)).bytes();
             show(
-                    client().put(path(name, field) + copies.parameter(), body, Map.of()),
+                    client().put(fieldPath(path(), field) + copies.parameter(), body, Map.of()),
                     FieldChangeDocument.class,
                     (_, out) -> out.println(field + " written to " + name));
             return 0;
@@ -124,10 +112,7 @@ public final class MapCommand extends ApiCommand {
     @Command(
             name = "get",
             description = "Print the latest value of a field. Any that were written concurrently go to standard error.")
-    static final class Get extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
-        private String name = "";
-
+    static final class Get extends Named {
         @Parameters(index = "1", paramLabel = "FIELD", description = "The field to read.")
         private String field = "";
 
@@ -136,7 +121,7 @@ public final class MapCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            String response = client().get(path(name, field) + proofs.parameter());
+            String response = client().get(fieldPath(path(), field) + proofs.parameter());
             FieldDocument found = Json.read(response, FieldDocument.class);
             proofs.checkSame(field, found.field());
             check(proofs, name, found);
@@ -156,10 +141,7 @@ public final class MapCommand extends ApiCommand {
     }
 
     @Command(name = "remove", description = "Remove a field from a map. A concurrent write survives.")
-    static final class Remove extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
-        private String name = "";
-
+    static final class Remove extends Named {
         @Parameters(index = "1", paramLabel = "FIELD", description = "The field to remove.")
         private String field = "";
 
@@ -169,7 +151,7 @@ public final class MapCommand extends ApiCommand {
         @Override
         public Integer call() {
             show(
-                    client().delete(path(name, field) + copies.parameter(), Map.of()),
+                    client().delete(fieldPath(path(), field) + copies.parameter(), Map.of()),
                     FieldChangeDocument.class,
                     (_, out) -> out.println(field + " removed from " + name));
             return 0;
@@ -177,10 +159,7 @@ public final class MapCommand extends ApiCommand {
     }
 
     @Command(name = "list", description = "List the fields of a map with their values.")
-    static final class ListAll extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
-        private String name = "";
-
+    static final class ListAll extends Named {
         @Mixin
         private PageOptions page = new PageOptions();
 
@@ -189,7 +168,7 @@ public final class MapCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            String response = client().get(path(name) + page.query() + "&" + proofs.parameter());
+            String response = client().get(path() + page.query() + "&" + proofs.parameter());
             Json.read(response, MapDocument.class).fields().forEach(field -> check(proofs, name, field));
             MapDocument map = show(response, MapDocument.class, MapCommand::print);
             proofs.report(this);
@@ -199,16 +178,13 @@ public final class MapCommand extends ApiCommand {
     }
 
     @Command(name = "watch", description = "Print the changes to a map as they reach this agent, until interrupted.")
-    static final class Watch extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the map.")
-        private String name = "";
-
+    static final class Watch extends Named {
         @Mixin
         private WatchOptions watch = new WatchOptions();
 
         @Override
         public Integer call() throws IOException {
-            return watch.follow(this, path(name) + "/watch", FieldChangeDocument.class, change -> {
+            return watch.follow(this, path() + "/watch", FieldChangeDocument.class, change -> {
                 FieldDocument current = change.current();
                 return change.change() + " " + change.field() + (current == null ? "" : " = " + current.content());
             });

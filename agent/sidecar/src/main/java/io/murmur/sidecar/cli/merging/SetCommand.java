@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.merging;
 
 import io.murmur.hierarchical.merging.part.ValueKind;
-import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.http.Json;
@@ -29,21 +28,13 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur set add blocked 10.0.0.7", "  murmur set list blocked"})
-public final class SetCommand extends ApiCommand {
-    @Mixin
-    private PageOptions page = new PageOptions();
-
-    @Override
-    public Integer call() {
-        return page.listNames(this, "/v1/sets");
+public final class SetCommand extends ValueCommand {
+    public SetCommand() {
+        super(ValueKind.SET, "/v1/sets");
     }
 
-    private static String path(String name) {
-        return "/v1/sets/" + Client.escaped(name);
-    }
-
-    private static String path(String name, String element) {
-        return path(name) + "/elements/" + Client.escaped(element) + "?";
+    private static String elementPath(String setPath, String element) {
+        return setPath + "/elements/" + Client.escaped(element) + "?";
     }
 
     private static void check(ProofOptions proofs, String name, ElementDocument element) {
@@ -56,10 +47,7 @@ public final class SetCommand extends ApiCommand {
     }
 
     @Command(name = "add", description = "Add an element to a set.")
-    static final class Add extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
-        private String name = "";
-
+    static final class Add extends Named {
         @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to add.")
         private String element = "";
 
@@ -69,7 +57,7 @@ public final class SetCommand extends ApiCommand {
         @Override
         public Integer call() {
             show(
-                    client().put(path(name, element) + copies.parameter(), new byte[0], Map.of()),
+                    client().put(elementPath(path(), element) + copies.parameter(), new byte[0], Map.of()),
                     ElementChangeDocument.class,
                     (_, out) -> out.println(element + " added to " + name));
             return 0;
@@ -77,10 +65,7 @@ public final class SetCommand extends ApiCommand {
     }
 
     @Command(name = "remove", description = "Remove an element from a set. A concurrent addition survives.")
-    static final class Remove extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
-        private String name = "";
-
+    static final class Remove extends Named {
         @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to remove.")
         private String element = "";
 
@@ -90,7 +75,7 @@ public final class SetCommand extends ApiCommand {
         @Override
         public Integer call() {
             show(
-                    client().delete(path(name, element) + copies.parameter(), Map.of()),
+                    client().delete(elementPath(path(), element) + copies.parameter(), Map.of()),
                     ElementChangeDocument.class,
                     (_, out) -> out.println(element + " removed from " + name));
             return 0;
@@ -98,10 +83,7 @@ public final class SetCommand extends ApiCommand {
     }
 
     @Command(name = "contains", description = "Check whether a set contains an element. Exits with 1 if it does not.")
-    static final class Contains extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
-        private String name = "";
-
+    static final class Contains extends Named {
         @Parameters(index = "1", paramLabel = "ELEMENT", description = "The element to look for.")
         private String element = "";
 
@@ -110,7 +92,7 @@ public final class SetCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            String response = client().get(path(name, element) + proofs.parameter());
+            String response = client().get(elementPath(path(), element) + proofs.parameter());
             ElementDocument found = Json.read(response, ElementDocument.class);
             proofs.checkSame(element, found.element());
             check(proofs, name, found);
@@ -121,10 +103,7 @@ public final class SetCommand extends ApiCommand {
     }
 
     @Command(name = "list", description = "List the elements of a set, one a line.")
-    static final class ListAll extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
-        private String name = "";
-
+    static final class ListAll extends Named {
         @Mixin
         private PageOptions page = new PageOptions();
 
@@ -133,7 +112,7 @@ public final class SetCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            String response = client().get(path(name) + page.query() + "&" + proofs.parameter());
+            String response = client().get(path() + page.query() + "&" + proofs.parameter());
             SetDocument set = Json.read(response, SetDocument.class);
             set.elements().forEach(element -> check(proofs, name, element));
             show(response, SetDocument.class, (_, out) -> set.elements().forEach(each -> out.println(each.element())));
@@ -144,10 +123,7 @@ public final class SetCommand extends ApiCommand {
     }
 
     @Command(name = "watch", description = "Print the changes to a set as they reach this agent, until interrupted.")
-    static final class Watch extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the set.")
-        private String name = "";
-
+    static final class Watch extends Named {
         @Mixin
         private WatchOptions watch = new WatchOptions();
 
@@ -155,7 +131,7 @@ public final class SetCommand extends ApiCommand {
         public Integer call() throws IOException {
             return watch.follow(
                     this,
-                    path(name) + "/watch",
+                    path() + "/watch",
                     ElementChangeDocument.class,
                     change -> change.change() + " " + change.element());
         }
