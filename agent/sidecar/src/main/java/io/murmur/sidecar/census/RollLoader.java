@@ -46,10 +46,8 @@ final class RollLoader {
     synchronized String poll() {
         if (loading.isDone()) {
             error = loading.join();
-            FileVersion now = FileVersion.of(file);
-            if (!Objects.equals(now, version) || (!error.isEmpty() && ++polls % RETRY_POLLS == 0)) {
-                version = now;
-                loading = CompletableFuture.supplyAsync(this::load, background);
+            if (hasChanged() || (!error.isEmpty() && ++polls % RETRY_POLLS == 0)) {
+                reload();
             }
         }
         return error;
@@ -58,7 +56,20 @@ final class RollLoader {
     /** Returns the load of the file as it is now. It completes with why the file is invalid, or an empty string. */
     synchronized CompletableFuture<String> current() {
         String _ = poll();
+        if (hasChanged()) { // since the start of a load that is still running
+            reload();
+        }
         return loading;
+    }
+
+    private boolean hasChanged() {
+        return !Objects.equals(FileVersion.of(file), version);
+    }
+
+    /** Loads run one after another, so that an earlier roll never displaces a later one. */
+    private void reload() {
+        version = FileVersion.of(file);
+        loading = loading.thenApplyAsync(_ -> load(), background);
     }
 
     private String load() {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.census;
 import static io.murmur.sidecar.roll.TestRoll.AUTHORITY;
 import static io.murmur.sidecar.roll.TestRoll.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.hierarchical.census.proof.RollHeader;
@@ -11,8 +12,11 @@ import io.murmur.sidecar.roll.TestRoll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +40,23 @@ class RollLoaderTest {
 
         RollHeader second = TestRoll.write(file, AUTHORITY, 1, 1, 1).header();
         assertEquals("", loader.current().join());
+        assertEquals(second, Objects.requireNonNull(board.roll()).header());
+    }
+
+    @Test
+    void aLoadThatBeganBeforeTheFileWasReplacedIsNotCurrent(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("roll");
+        TestRoll.write(file, AUTHORITY, 1, 1);
+        CensusBoard board = new CensusBoard();
+        Queue<Runnable> loads = new ArrayDeque<>();
+        RollLoader loader = new RollLoader(file, AUTHORITY.publicKey(), board, loads::add);
+
+        RollHeader second = TestRoll.write(file, AUTHORITY, 1, 1, 1).header();
+        CompletableFuture<String> current = loader.current();
+        loads.remove().run();
+        assertFalse(current.isDone());
+        loads.remove().run();
+        assertEquals("", current.getNow("not loaded"));
         assertEquals(second, Objects.requireNonNull(board.roll()).header());
     }
 }
