@@ -214,7 +214,7 @@ public final class Murmur implements Runnable {
     }
 
     private static int parseAndRun(Output out, Output err, boolean ownsProcess, String[] arguments) {
-        return commandLineFor(arguments)
+        return IntegerConverters.register(commandLineFor(arguments))
                 .setOut(out)
                 .setErr(err)
                 .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)) // Output would escape the colour codes

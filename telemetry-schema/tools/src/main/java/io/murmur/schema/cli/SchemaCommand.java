@@ -69,8 +69,21 @@ public final class SchemaCommand implements Runnable {
                 .setErr(err)
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(int.class, SchemaCommand::integer)
+                .registerConverter(Integer.class, SchemaCommand::integer)
                 .setExecutionExceptionHandler((exception, command, parsed) -> failed(exception, command))
                 .execute(arguments);
+    }
+
+    private static int integer(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw new CommandLine.TypeConversionException(
+                    text.matches("[-+]?\\d+")
+                            ? text + " is out of range"
+                            : "expected an integer such as 1000, not '" + text + "'");
+        }
     }
 
     private static int failed(Exception exception, CommandLine command) throws Exception {

@@ -42,6 +42,12 @@ class SchemaCommandTest {
     }
 
     @Test
+    void anInvalidIntegerIsAUsageErrorThatStatesWhatIsExpected() {
+        assertEquals(2, run("live-check", "--admin-port", "1,000"));
+        assertTrue(err.toString().contains("expected an integer such as 1000, not '1,000'"), err::toString);
+    }
+
+    @Test
     void anErrorIsPrintedWithFileAndLine() throws IOException {
         copy(Path.of("../registry"), folder);
         replace(folder.resolve("events.yaml"), "murmur.agent.refutation", "murmur.agent.Refutation");
