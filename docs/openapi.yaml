@@ -2511,6 +2511,34 @@ paths:
           description: "`no-authority`: Voting is not configured."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/voters/watch:
+    get:
+      operationId: getVotersWatch
+      summary: "Watches the voters, as server-sent events."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: voters
+                  description: "The voters, their rule, weights, scores or reachability changed. The first event is the current state."
+                  data:
+                    $ref: "#/components/schemas/Voters"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/voters/{voter}/evidence:
     get:
       operationId: getVotersByVoterEvidence
@@ -2772,6 +2800,47 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet. `not-attested`: The voters' post-quantum keys are not attested."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/decisions/{question}/countersignatures/watch:
+    get:
+      operationId: getDecisionsByQuestionCountersignaturesWatch
+      summary: "Collects the voters' countersignatures of a result, and reports the progress as server-sent events."
+      parameters:
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or a unique prefix of it."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: countersignatures
+                  description: "The countersignatures changed. The first event is the current state, and the one with `hasQuorum` is the last."
+                  data:
+                    $ref: "#/components/schemas/Countersignatures"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`no-voters`: There are no voters yet. `not-attested`: The voters' post-quantum keys are not attested."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
@@ -6134,6 +6203,57 @@ components:
           items:
             $ref: "#/components/schemas/Proof"
           description: "up to 1,000 of those entries; present only if requested"
+    Countersignatures:
+      description: The countersignatures of a result that this agent has verified.
+      type: object
+      required:
+        - hasQuorum
+        - height
+        - weight
+        - quorum
+        - signed
+        - missing
+      properties:
+        hasQuorum:
+          type: boolean
+          description: whether the post-quantum certificate is complete
+        height:
+          type: integer
+          format: int64
+          description: "the block that the other fields describe: the result's, or an earlier change of weights that still lacks a quorum"
+        weight:
+          type: integer
+          format: int64
+          description: the weight of the voters that have countersigned it
+        quorum:
+          type: integer
+          format: int64
+          description: the weight that it needs
+        signed:
+          type: array
+          items:
+            $ref: "#/components/schemas/Countersigner"
+          description: the voters that have countersigned it
+        missing:
+          type: array
+          items:
+            $ref: "#/components/schemas/Countersigner"
+          description: the other voters that have a weight
+    Countersigner:
+      description: A voter that countersigns.
+      type: object
+      required:
+        - id
+      properties:
+        id:
+          type: string
+          description: the agent's id
+        name:
+          type: string
+          description: the agent's name; absent if this agent does not know it
+        cause:
+          type: string
+          description: "why its countersignature is missing: `no attested key`, `no response` or `invalid countersignature`; absent if it has countersigned, or once there is a quorum"
     Coverage:
       description: The part of the swarm that an answer covers.
       type: object

@@ -183,14 +183,18 @@ class CountersigningScenarioTest {
         assertEquals(
                 List.of(absent(0, Cause.NO_KEY), absent(1, Cause.NO_RESPONSE), absent(2, Cause.INVALID)),
                 pending.missing());
+        assertEquals(IntStream.range(3, VOTERS).mapToObj(this::id).toList(), pending.signed());
         attest(AUTHORITY, 0, 3);
         attest(AUTHORITY, 2, 4); // an older one, replayed
         assertNull(verify(collect(certificate.block()), certificate));
     }
 
     private Collected.Absent absent(int agent, Cause cause) {
-        return new Collected.Absent(
-                VoterDirectory.identity(DecidingSwarm.key(agent), hasher).prefix(), cause);
+        return new Collected.Absent(id(agent), cause);
+    }
+
+    private long id(int agent) {
+        return VoterDirectory.identity(DecidingSwarm.key(agent), hasher).prefix();
     }
 
     @Test

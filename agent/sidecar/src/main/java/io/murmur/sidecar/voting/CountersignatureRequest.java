@@ -28,8 +28,7 @@ record CountersignatureRequest(Node node, Block block) {
         while (true) {
             DecisionView seen = node.decisions().view();
             long leftNanos = Math.max(0, deadlineNanos - System.nanoTime());
-            switch (Entries.await(
-                    node.decide((decisions, now) -> decisions.collectCountersignatures(now, block, leftNanos)))) {
+            switch (collect(leftNanos)) {
                 case Collected.Complete complete -> {
                     return complete;
                 }
@@ -38,6 +37,12 @@ record CountersignatureRequest(Node node, Block block) {
                 case Collected.Refused refused -> throw new ApiException(problem(refused));
             }
         }
+    }
+
+    /** Starts or extends the collection, and returns its state. */
+    Collected collect(long waitNanos) throws ApiException {
+        return Entries.await(
+                node.decide((decisions, now) -> decisions.collectCountersignatures(now, block, waitNanos)));
     }
 
     @SuppressWarnings("ReferenceEquality") // a quorum of countersignatures publishes a new view, which may be equal
@@ -50,7 +55,7 @@ record CountersignatureRequest(Node node, Block block) {
         }
     }
 
-    private static Problem problem(Collected.Refused refused) {
+    static Problem problem(Collected.Refused refused) {
         return switch (refused) {
             case NOT_ATTESTED ->
                 Problem.of(
@@ -81,11 +86,14 @@ record CountersignatureRequest(Node node, Block block) {
     }
 
     private static String describe(Collected.Absent voter, @Nullable Member member) {
-        String cause = switch (voter.cause()) {
+        return (member == null ? Encodings.hex(voter.agent()) : member.name()) + " (" + cause(voter) + ")";
+    }
+
+    static String cause(Collected.Absent voter) {
+        return switch (voter.cause()) {
             case NO_KEY -> "no attested key";
             case NO_RESPONSE -> "no response";
             case INVALID -> "invalid countersignature";
         };
-        return (member == null ? Encodings.hex(voter.agent()) : member.name()) + " (" + cause + ")";
     }
 }

@@ -14,6 +14,7 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_SAVED;
 import static io.murmur.sidecar.http.ProblemKind.NO_AUTHORITY;
 import static io.murmur.sidecar.http.ProblemKind.NO_VOTERS;
 import static io.murmur.sidecar.http.ProblemKind.QUESTIONS;
+import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.feature.Feature;
@@ -104,6 +105,13 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .summary("Lists the voters, and the history of their standing.")
                         .responds(VotersDocument.class)
                         .problems(NO_AUTHORITY),
+                Route.get("/v1/voters/watch", request -> voters.watch())
+                        .summary("Watches the voters, as server-sent events.")
+                        .responds(new Route.Event(
+                                VoterRequests.EVENT,
+                                "The voters, their rule, weights, scores or reachability changed. The first event is the current state.",
+                                VotersDocument.class))
+                        .problems(NO_AUTHORITY, WATCHERS),
                 Route.get("/v1/voters/{voter}/evidence", request -> ApiResponse.json(200, voters.evidence(id(request))))
                         .summary("Returns the proof that a voter, given by name or id, signed conflicting messages.")
                         .responds(EvidenceDocument.class)

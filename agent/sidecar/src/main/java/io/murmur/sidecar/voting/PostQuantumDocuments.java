@@ -1,5 +1,8 @@
 package io.murmur.sidecar.voting;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The response bodies for post-quantum certificates. Their comments become the descriptions in the OpenAPI document. */
 public final class PostQuantumDocuments {
 
@@ -21,4 +24,34 @@ public final class PostQuantumDocuments {
      * @param keys how many of them have a post-quantum key in it
      */
     public record AttestationDocument(int voters, int keys) {}
+
+    /**
+     * The countersignatures of a result that this agent has verified.
+     *
+     * @param hasQuorum whether the post-quantum certificate is complete
+     * @param height the block that the other fields describe: the result's, or an earlier change of weights that still
+     *     lacks a quorum
+     * @param weight the weight of the voters that have countersigned it
+     * @param quorum the weight that it needs
+     * @param signed the voters that have countersigned it
+     * @param missing the other voters that have a weight
+     */
+    public record CountersignaturesDocument(
+            boolean hasQuorum,
+            long height,
+            long weight,
+            long quorum,
+            List<CountersignerDocument> signed,
+            List<CountersignerDocument> missing) {}
+
+    /**
+     * A voter that countersigns.
+     *
+     * @param id the agent's id
+     * @param name the agent's name; absent if this agent does not know it
+     * @param cause why its countersignature is missing: {@code no attested key}, {@code no response} or
+     *     {@code invalid countersignature}; absent if it has countersigned, or once there is a quorum
+     */
+    public record CountersignerDocument(
+            String id, @Nullable String name, @Nullable String cause) {}
 }

@@ -7,7 +7,9 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
 import static io.murmur.sidecar.http.ProblemKind.NO_AUTHORITY;
 import static io.murmur.sidecar.http.ProblemKind.NO_VOTERS;
+import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
+import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.countersign.Attestation;
 import io.murmur.hierarchical.voting.countersign.Collected;
 import io.murmur.hierarchical.voting.proof.DecisionProof;
@@ -23,6 +25,7 @@ import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.PolledWatches;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.http.Route;
@@ -33,6 +36,7 @@ import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
 import io.murmur.sidecar.voting.PostQuantumDocuments.AttestationDocument;
+import io.murmur.sidecar.voting.PostQuantumDocuments.CountersignaturesDocument;
 import io.murmur.sidecar.voting.PostQuantumDocuments.VoterKeyDocument;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -53,12 +57,15 @@ public final class PostQuantumRoutes implements Feature {
     private final Entries entries;
     private final OwnerKey identity;
     private final VotingPreconditions needs;
+    private final PolledWatches watches;
 
     public PostQuantumRoutes(Node node, Entries entries, OwnerKey identity) {
         this.node = node;
         this.entries = entries;
         this.identity = identity;
         this.needs = new VotingPreconditions(node);
+        this.watches = new PolledWatches(
+                CountersignatureWatch.EVENT, node.config().api().heartbeat().nanos(), node::running);
     }
 
     @Override
@@ -83,7 +90,22 @@ public final class PostQuantumRoutes implements Feature {
                                 "Collects the voters' countersignatures of a result, and returns its certificate with them.")
                         .parameters(WITHIN)
                         .responds(CertificateDocument.class)
-                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_ATTESTED, COUNTERSIGNATURES, NOT_RUNNING));
+                        .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_ATTESTED, COUNTERSIGNATURES, NOT_RUNNING),
+                Route.get("/v1/decisions/{question}/countersignatures/watch", this::watch)
+                        .summary(
+                                "Collects the voters' countersignatures of a result, and reports the progress as server-sent events.")
+                        .responds(new Route.Event(
+                                CountersignatureWatch.EVENT,
+                                "The countersignatures changed. The first event is the current state, and the one with `hasQuorum` is the last.",
+                                CountersignaturesDocument.class))
+                        .problems(
+                                NO_AUTHORITY,
+                                NO_VOTERS,
+                                NOT_FOUND,
+                                NOT_ATTESTED,
+                                COUNTERSIGNATURES,
+                                NOT_RUNNING,
+                                WATCHERS));
     }
 
     private VoterKeyDocument key() throws ApiException {
@@ -116,10 +138,18 @@ public final class PostQuantumRoutes implements Feature {
         }
     }
 
+    private DecisionProof proof(ApiRequest request) throws ApiException {
+        return new QuestionRequests(node, entries).proof(new String(request.key(), StandardCharsets.UTF_8));
+    }
+
+    private ApiResponse watch(ApiRequest request) throws ApiException {
+        Block block = proof(request).certificate().block();
+        return watches.watch(block.hash(), CountersignatureWatch.start(new CountersignatureRequest(node, block)));
+    }
+
     private CertificateDocument certificate(ApiRequest request) throws ApiException {
         Duration within = request.duration(WITHIN);
-        DecisionProof proof =
-                new QuestionRequests(node, entries).proof(new String(request.key(), StandardCharsets.UTF_8));
+        DecisionProof proof = proof(request);
         Collected.Complete collected =
                 new CountersignatureRequest(node, proof.certificate().block()).await(within);
         DecisionProof fromAttested =

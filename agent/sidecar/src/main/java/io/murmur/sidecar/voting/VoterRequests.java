@@ -15,6 +15,9 @@ import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.gather.MemberFinder;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.LatestValueStream;
+import io.murmur.sidecar.http.PolledWatches;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
@@ -32,16 +35,20 @@ import java.util.stream.IntStream;
 
 /** Handles the requests that read and publish the voter set. */
 final class VoterRequests {
+    static final String EVENT = "voters";
+
     private final Node node;
     private final Entries entries;
     private final VotingPreconditions needs;
     private final MemberFinder members;
+    private final PolledWatches watches;
 
     VoterRequests(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
         this.needs = new VotingPreconditions(node);
         this.members = new MemberFinder(node);
+        this.watches = new PolledWatches(EVENT, node.config().api().heartbeat().nanos(), node::running);
     }
 
     private VoterFinder finder() throws ApiException {
@@ -53,6 +60,15 @@ final class VoterRequests {
     VotersDocument list() throws ApiException {
         needs.requireAuthority();
         return finder().describe();
+    }
+
+    /** Polls, because the names of voters in other groups take a gather. */
+    ApiResponse watch() throws ApiException {
+        needs.requireAuthority();
+        return watches.watch(EVENT, () -> {
+            VotersDocument document = list();
+            return new LatestValueStream.Snapshot(document, document);
+        });
     }
 
     /** Returns the proof of the current voter set, for the authority. */

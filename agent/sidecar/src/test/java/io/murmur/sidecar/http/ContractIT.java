@@ -30,6 +30,8 @@ class ContractIT {
                 assertEquals(200, api.put("/v1/entries/a/key", "value").statusCode());
                 assertEquals("change", events.next().name());
             }
+            call(api, "GET /v1/voters/watch"); // refused, as the agent has no authority
+            call(api, "GET /v1/decisions/{question}/countersignatures/watch");
             call(api, "POST /v1/maxima/{maximum}");
             call(api, "POST /v1/minima/{minimum}");
             for (String request : Contract.requests()) {
@@ -82,7 +84,7 @@ class ContractIT {
         HttpResponse<String> response = api.send(builder);
         boolean isMissing = path.contains("/0")
                 || path.matches(
-                        "/v1/(census.*|questions|voters|epoch.*|post-quantum.*|revocations|join-tokens|ledger.*|sessions)");
+                        "/v1/(census.*|questions|voters.*|epoch.*|post-quantum.*|revocations|join-tokens|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = response.statusCode() == 204 ? 200 : response.statusCode();
         int otherwise = request.equals("POST /v1/key-permits") ? 400 : 200; // the body is no permit

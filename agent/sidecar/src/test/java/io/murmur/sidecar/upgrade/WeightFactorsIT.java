@@ -1,9 +1,12 @@
 package io.murmur.sidecar.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.http.Events;
+import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Files;
@@ -79,7 +82,14 @@ class WeightFactorsIT {
                 ca("found", a0, a1, "--weights=factors", support, after, out).expectError(1);
         assertTrue(refusal.contains("a1 (") && !refusal.contains("a0 ("), refusal);
         ca("found", a0, "--weights=factors", support, after, out).expect(0);
-        CommandRun.at(current, "found", file("next")).expect(0);
-        Eventually.until(() -> agents.get(0, "/v1/voters").has("rule"));
+        try (Events events = Requests.to(current).events("/v1/voters/watch", null)) {
+            assertFalse(events.next().data().contains("\"rule\""));
+            CommandRun.at(current, "found", file("next")).expect(0);
+            while (!events.next().data().contains("\"rule\"")) {
+                // the voters have not handed over yet
+            }
+        }
+        String listed = CommandRun.at(current, "voters", "--watch", "--count=1").expect(0);
+        assertTrue(listed.contains("(half-life)"), listed);
     }
 }

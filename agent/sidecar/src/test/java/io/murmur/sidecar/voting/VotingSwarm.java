@@ -209,10 +209,11 @@ public final class VotingSwarm implements AutoCloseable {
 
     /** Returns the body of the response to a GET at an agent. */
     String get(int agent, String path) throws Exception {
-        return Requests.to(Objects.requireNonNull(agents[agent]))
-                .get(path)
-                .body()
-                .strip();
+        return api(agent).get(path).body().strip();
+    }
+
+    Requests api(int agent) {
+        return Requests.to(Objects.requireNonNull(agents[agent]));
     }
 
     /** Posts a body to an agent's API, and returns the status of the response. */

@@ -108,7 +108,10 @@ final class BlockCollection {
                 .filter(voter -> voters.weight(voter) > 0 && !verified.containsKey(voter))
                 .mapToObj(voter -> new Collected.Absent(identity(voter).prefix(), cause(transfers.get(voter))))
                 .toList();
-        return new Collected.Pending(signed.block().height(), weight, voters.quorum(), missing);
+        List<Long> signers = verified.keySet().stream()
+                .map(voter -> identity(voter).prefix())
+                .toList();
+        return new Collected.Pending(signed.block().height(), weight, voters.quorum(), signers, missing);
     }
 
     private static Collected.Cause cause(@Nullable Transfer transfer) {

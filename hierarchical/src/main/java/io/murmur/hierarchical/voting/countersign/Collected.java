@@ -17,9 +17,11 @@ public sealed interface Collected {
      * A block still lacks a quorum.
      *
      * @param weight of the voters that have countersigned it
+     * @param signed the ids of those voters
      * @param missing the other voters that have a weight
      */
-    record Pending(long height, long weight, long quorum, List<Absent> missing) implements Collected {}
+    record Pending(long height, long weight, long quorum, List<Long> signed, List<Absent> missing)
+            implements Collected {}
 
     /**
      * A voter whose countersignature is missing.

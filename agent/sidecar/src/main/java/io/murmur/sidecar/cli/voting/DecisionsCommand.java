@@ -3,6 +3,8 @@ package io.murmur.sidecar.cli.voting;
 import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
@@ -10,9 +12,15 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
+import io.murmur.sidecar.voting.PostQuantumDocuments.CountersignaturesDocument;
+import io.murmur.sidecar.voting.PostQuantumDocuments.CountersignerDocument;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,10 +56,19 @@ public final class DecisionsCommand extends ApiCommand {
                     "With --out: add the voters' ML-DSA-87 countersignatures, and wait up to 10 s for a quorum of them.")
     private boolean postQuantum;
 
+    @Option(
+            names = "--watch",
+            description =
+                    "With --post-quantum: print which voters have countersigned, until they are a quorum, without a timeout.")
+    private boolean watch;
+
     @Override
-    public Integer call() {
-        if (postQuantum && out == null) {
-            throw new Failure(Failure.MISUSE, "--post-quantum needs --out");
+    public Integer call() throws IOException {
+        if (watch && (!postQuantum || id == null)) {
+            throw new Failure(Failure.MISUSE, "--watch needs --post-quantum and the ID of a question");
+        }
+        if (postQuantum && out == null && !watch) {
+            throw new Failure(Failure.MISUSE, "--post-quantum needs --out or --watch");
         }
         if (id == null) {
             if (out != null || !wait.equals("0s")) {
@@ -82,7 +99,7 @@ public final class DecisionsCommand extends ApiCommand {
         return censuses.result(id, within, timeout(), out);
     }
 
-    private int question(String id) {
+    private int question(String id) throws IOException {
         String escaped = Client.escaped(id);
         String path = "/v1/questions/" + escaped + "?wait=" + Client.escaped(wait);
         QuestionDocument question =
@@ -90,8 +107,15 @@ public final class DecisionsCommand extends ApiCommand {
         if (question.status().equals("open")) {
             return Failure.NEGATIVE;
         }
+        String decision = "/v1/decisions/" + question.id();
+        if (watch) {
+            EventStream.follow(
+                    client().stream(decision + "/countersignatures/watch", ""),
+                    1,
+                    (_, data) -> show(data, CountersignaturesDocument.class, DecisionsCommand::print)
+                            .hasQuorum());
+        }
         if (out != null) {
-            String decision = "/v1/decisions/" + question.id();
             String response = postQuantum
                     ? client().get(decision + "/post-quantum-certificate", COUNTERSIGNATURES_TIMEOUT)
                     : client().get(decision + "/certificate");
@@ -111,6 +135,22 @@ public final class DecisionsCommand extends ApiCommand {
     private static void print(QuestionDocument question, PrintWriter out) {
         out.println(VotingText.text(question) + ": " + VotingText.result(question) + " (" + VotingText.weights(question)
                 + ")");
+    }
+
+    private static void print(CountersignaturesDocument state, PrintWriter out) {
+        out.println("block " + state.height() + " has a weight of " + state.weight()
+                + (state.hasQuorum() ? ", a quorum" : " and needs " + state.quorum())
+                + list("signed", state.signed()) + list("missing", state.missing()));
+    }
+
+    private static String list(String label, List<CountersignerDocument> voters) {
+        return voters.isEmpty()
+                ? ""
+                : voters.stream()
+                        .map(voter -> Display.line(Objects.requireNonNullElse(voter.name(), voter.id()))
+                                + (voter.cause() == null ? "" : " (" + voter.cause() + ")"))
+                        .sorted()
+                        .collect(Collectors.joining(", ", "; " + label + ": ", ""));
     }
 
     private static void print(QuestionsDocument known, PrintWriter out) {

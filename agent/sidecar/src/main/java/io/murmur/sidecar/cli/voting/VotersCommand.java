@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
@@ -11,6 +12,7 @@ import io.murmur.sidecar.voting.DecisionDocuments.VoterChangeDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.voting.FactorDocuments.SupportDocument;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,8 +36,18 @@ public final class VotersCommand extends ApiCommand {
             description = "Collect the voters' support for weight factors instead, for `murmur ca found --support`.")
     private @Nullable Path support;
 
+    @Option(names = "--watch", description = "Print the voters again after each change, until interrupted.")
+    private boolean watch;
+
+    @Option(names = "--count", paramLabel = "N", description = "With --watch, exit after N lists.")
+    private long count = Long.MAX_VALUE;
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        if (watch) {
+            follow();
+            return 0;
+        }
         if (support == null) {
             show(client().get("/v1/voters"), VotersDocument.class, VotersCommand::print);
         } else {
@@ -47,6 +59,19 @@ public final class VotersCommand extends ApiCommand {
                     Json.read(client().get("/v1/epoch"), TrailDocument.class).voters());
         }
         return 0;
+    }
+
+    private void follow() throws IOException {
+        if (out != null || support != null) {
+            throw new Failure(Failure.MISUSE, "--watch cannot be combined with --out or --support");
+        }
+        EventStream.follow(client().stream("/v1/voters/watch", ""), count, (_, data) -> {
+            show(data, VotersDocument.class, (known, to) -> {
+                print(known, to);
+                to.println();
+            });
+            return true;
+        });
     }
 
     private static void print(VotersDocument known, PrintWriter out) {
