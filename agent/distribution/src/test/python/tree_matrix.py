@@ -154,6 +154,8 @@ class TreeMatrix(WorkspaceTest):
             seed = swarm.agents[0]
             for number in range(21, 34):
                 swarm.add(number, seed)
+            # On two cores, 13 new agents take most of a minute to verify the entries and decisions.
+            swarm.settle(120)
             self.assert_intact("grown")
             self.assert_kept("shrunk")
 

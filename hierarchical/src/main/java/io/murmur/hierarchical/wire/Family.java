@@ -38,6 +38,11 @@ public final class Family {
 
     private Family() {}
 
+    /** Returns whether a family keeps the tree together. Leases expire and groups go missing if its messages wait. */
+    public static boolean isUrgent(int family) {
+        return family == ELECTION || family == TREE;
+    }
+
     /** Returns whether a datagram contains a message of any of these families. */
     public static boolean isIn(DatagramReader datagram) {
         for (Message message : datagram.messages()) {

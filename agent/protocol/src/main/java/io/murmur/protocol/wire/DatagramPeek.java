@@ -2,10 +2,12 @@ package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Classifies a datagram without parsing it. An overloaded receiver must handle probes before entries, or it would be
- * declared dead. Everything else stays in order, because a late response to a digest is the sender's back-pressure
+ * declared dead. Digests and entries stay in order, because a late response to a digest is the sender's back-pressure
  * signal.
  */
 public final class DatagramPeek {
@@ -21,7 +23,12 @@ public final class DatagramPeek {
 
     /** Returns whether a datagram has a probe message and no entries. The result for malformed input is arbitrary. */
     public static boolean isProbe(byte[] bytes, int offset, int length) {
-        return new DatagramPeek(bytes, offset + length).findsProbe(offset + DatagramLayout.HEADER_BYTES);
+        return new DatagramPeek(bytes, offset + length).finds(offset + DatagramLayout.HEADER_BYTES, null);
+    }
+
+    /** Returns whether a datagram has an extension of one of these families and no entries, as {@link #isProbe} does. */
+    public static boolean hasExtension(byte[] bytes, int offset, int length, IntPredicate families) {
+        return new DatagramPeek(bytes, offset + length).finds(offset + DatagramLayout.HEADER_BYTES, families);
     }
 
     /** Returns whether a datagram's header names a sender other than this one. A truncated header names none. */
@@ -30,11 +37,14 @@ public final class DatagramPeek {
                 && DatagramLayout.u64(bytes, offset + DatagramLayout.SENDER_AT) != sender;
     }
 
-    private boolean findsProbe(int first) {
+    /** Searches for an extension of these families or, if there are none, for a probe. */
+    private boolean finds(int first, @Nullable IntPredicate families) {
         boolean found = false;
         for (int at = first; at < end; ) {
             int kind = bytes[at] & 0xFF;
-            found |= kind >= DatagramLayout.PING && kind <= DatagramLayout.PING_REQUEST;
+            found |= families == null
+                    ? kind >= DatagramLayout.PING && kind <= DatagramLayout.PING_REQUEST
+                    : kind == DatagramLayout.EXTENSION && families.test(u8(at + 1 + Short.BYTES));
             int fields = fields(kind, at + 1);
             if (fields < 0) {
                 return false;

@@ -122,6 +122,14 @@ class DatagramProperties {
                         || message instanceof Message.Nack
                         || message instanceof Message.PingRequest);
         assertEquals(probe && !entries, DatagramPeek.isProbe(buffer, 0, writer.length()));
+        boolean odd = packed.stream()
+                .anyMatch(message ->
+                        message instanceof Message.Extension(Bytes body) && body.length() > 0 && body.first() % 2 != 0);
+        boolean empty = packed.stream()
+                .anyMatch(message -> message instanceof Message.Extension(Bytes body) && body.length() == 0);
+        assertTrue(empty
+                || (odd && !entries)
+                        == DatagramPeek.hasExtension(buffer, 0, writer.length(), family -> family % 2 != 0));
     }
 
     /** Returns a message as a datagram of this capacity carries it: without a creation context that does not fit. */

@@ -1,10 +1,12 @@
 package io.murmur.sidecar.node;
 
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.wire.DatagramPeek;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 
-/** A FIFO queue of work that is deferred so that probes are handled first. Confined to the event loop. */
+/** A FIFO queue of work that is deferred so that probes and elections are handled first. Confined to the event loop. */
 final class DeferredWork {
     /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
     private static final int CAPACITY = 4_096;
@@ -13,6 +15,9 @@ final class DeferredWork {
 
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final LongSupplier nanos;
+
+    /** Whether the last time slice left work undone. */
+    private boolean behind;
 
     DeferredWork(LongSupplier nanos) {
         this.nanos = nanos;
@@ -26,6 +31,15 @@ final class DeferredWork {
         return queue.size() >= CAPACITY;
     }
 
+    /**
+     * Returns whether a datagram must be handled at once. A probe always is. The tree's messages keep their place
+     * unless there is a backlog, which can last for seconds while a new agent verifies the swarm's entries.
+     */
+    boolean isBypassedBy(byte[] bytes, int offset, int length) {
+        return DatagramPeek.isProbe(bytes, offset, length)
+                || (behind && DatagramPeek.hasExtension(bytes, offset, length, Family::isUrgent));
+    }
+
     void add(Runnable work) {
         queue.add(work);
     }
@@ -36,10 +50,12 @@ final class DeferredWork {
         while (!queue.isEmpty() && nanos.getAsLong() - end < 0) {
             queue.remove().run();
         }
-        return !queue.isEmpty();
+        behind = !queue.isEmpty();
+        return behind;
     }
 
     void clear() {
         queue.clear();
+        behind = false;
     }
 }

@@ -20,7 +20,6 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.DatagramPeek;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sidecar.pair.Admission;
 import io.murmur.sidecar.pair.HostChannel;
@@ -242,7 +241,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     }
 
     private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
-        if (DatagramPeek.isProbe(plain, Envelope.STAMP_BYTES, length)) {
+        if (deferred.isBypassedBy(plain, Envelope.STAMP_BYTES, length)) {
             running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length);
         } else if (deferred.isFull()) {
             observer.receiveDropped(length);

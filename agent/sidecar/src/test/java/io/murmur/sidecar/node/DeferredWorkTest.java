@@ -1,0 +1,66 @@
+package io.murmur.sidecar.node;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DeferredWorkTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private long nowNanos;
+    private final DeferredWork work = new DeferredWork(() -> nowNanos);
+
+    private boolean bypasses(Message message) {
+        byte[] bytes = new byte[1_200];
+        DatagramWriter writer = new DatagramWriter();
+        writer.lend(bytes, 0, bytes.length);
+        assertTrue(writer.header(1, 2, 3, 4, Hash.ZERO).write(message));
+        return work.isBypassedBy(bytes, 0, writer.length());
+    }
+
+    private static Message extension(int family) {
+        return new Message.Extension(Bytes.of(new byte[] {(byte) family, 0}));
+    }
+
+    /** Leaves one slow input in the queue. */
+    private void fallBehind() {
+        work.add(() -> nowNanos += SECOND);
+        work.add(() -> nowNanos += SECOND);
+        assertTrue(work.runSlice());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Family.ELECTION, Family.TREE})
+    void electionsAndReportsDoNotWaitForABacklog(int family) {
+        assertFalse(bypasses(extension(family)));
+
+        fallBehind();
+        assertTrue(bypasses(extension(family)));
+
+        assertFalse(work.runSlice());
+        assertFalse(bypasses(extension(family)));
+    }
+
+    @Test
+    void digestsAndOtherFamiliesWait() {
+        fallBehind();
+
+        assertFalse(bypasses(new Message.Digest(1)));
+        assertFalse(bypasses(extension(Family.SPREAD)));
+    }
+
+    @Test
+    void aProbeNeverWaits() {
+        assertTrue(bypasses(new Message.Ack(1)));
+        fallBehind();
+        assertTrue(bypasses(new Message.Ack(1)));
+    }
+}
