@@ -68,7 +68,7 @@ final class Follower implements Role {
      */
     private long timeoutNanos() {
         ElectionSettings settings = context.settings;
-        if (context.isInitialCandidate()) {
+        if (campaignsAtOnce()) {
             return 0;
         }
         int rank = context.followed.deputies.indexOf(context.id);
@@ -86,12 +86,21 @@ final class Follower implements Role {
      * minority's retries.
      */
     private long backoffNanos() {
-        if (context.failures == 0 || context.isInitialCandidate()) {
+        if (context.failures == 0 || campaignsAtOnce()) {
             return 0;
         }
         long max = context.settings.stepNanos() << Math.min(context.failures, DOUBLINGS_MAX);
         return (long)
                 (context.random.nextDouble() * Math.min(max, Math.max(context.settings.leaseNanos(), jitterNanos())));
+    }
+
+    /**
+     * Returns whether this member is the initial candidate, and has been failing for less than two leases. Its
+     * pre-votes hold back all who grant them, so one that gets no timely response must give way.
+     */
+    private boolean campaignsAtOnce() {
+        return context.isInitialCandidate()
+                && context.failures < 2 * context.settings.leaseNanos() / context.settings.candidacyNanos();
     }
 
     /** Returns the jitter range in which about one member campaigns per step. */

@@ -54,6 +54,18 @@ class ElectionFoundingScenarioTest {
         }
     }
 
+    /** Each of its pre-votes that they grant postpones their own campaigns. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 8, 60})
+    void othersTakeOverIfTheInitialCandidateReceivesNothing(int size) {
+        for (long seed = 0; seed < RUNS; seed++) {
+            Group group = new Group(seed, size, Group.Traits.ledBy(_ -> 3));
+            group.nodes().forEach(node -> group.links().cut(node.id, 3));
+
+            assertTrue(group.runUntil(() -> group.leader().isPresent(), 2 * BOUND_NANOS), "seed " + seed);
+        }
+    }
+
     @Test
     void theInitialCandidateHasNoPrivilegeAfterTheFirstTerm() {
         Group group = new Group(1, 5, Group.Traits.ledBy(_ -> 3));
