@@ -3,6 +3,7 @@ package io.murmur.hierarchical.top;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.TopCodec;
 import io.murmur.hierarchical.wire.TopMessage;
@@ -12,7 +13,7 @@ import java.util.List;
 
 /**
  * Passes the seeds of followers to the leader of their tree. Only that leader searches for other trees, and its own
- * seeds may all be in this one.
+ * seeds may all be in this one. Passes the nodes of other groups to a leader that was elected too late to learn of them.
  */
 public final class SeedHints {
     private SeedHints() {}
@@ -24,19 +25,37 @@ public final class SeedHints {
      */
     public static void tick(
             AgentContext local, KnownTree tree, int reach, List<Address> seeds, FormationSettings settings) {
-        Descriptor top = seeds.isEmpty() || reach < 0 ? null : tree.unit(reach);
+        Descriptor top = reach < 0 ? null : tree.unit(reach);
         Contact leader = top == null ? null : top.node(0);
-        if (leader == null || leader.id() == local.id()) {
+        if (top == null || leader == null || leader.id() == local.id()) {
             return;
         }
+        Directory parent = tree.directory(reach + 1);
+        if (parent != null && tree.leaderLacksDirectory(reach + 1)) {
+            hintNeighbour(local, parent, top, leader);
+        }
         double agentsMin = local.roster().live() * Math.pow(Math.max(2, settings.groupMin()), reach);
-        if (local.random().nextDouble() * agentsMin >= 1) {
+        if (seeds.isEmpty() || local.random().nextDouble() * agentsMin >= 1) {
             return;
         }
         Address seed = seeds.get(local.random().nextInt(seeds.size()));
         if (!local.roster()
                 .any(member -> member.status().live() && member.address().equals(seed))) {
-            local.send(leader.address(), TopCodec.wrap(new TopMessage.SeedHint(seed)));
+            send(local, leader, seed);
         }
+    }
+
+    /** A leader without the parent's directory knows only the former leaders, which may all have failed together. */
+    private static void hintNeighbour(AgentContext local, Directory parent, Descriptor own, Contact leader) {
+        Descriptor other = parent.at(local.random().nextInt(parent.size()));
+        if (other.group() != own.group() && !other.nodes().isEmpty()) {
+            Contact node =
+                    other.nodes().get(local.random().nextInt(other.nodes().size()));
+            send(local, leader, node.address());
+        }
+    }
+
+    private static void send(AgentContext local, Contact leader, Address seed) {
+        local.send(leader.address(), TopCodec.wrap(new TopMessage.SeedHint(seed)));
     }
 }

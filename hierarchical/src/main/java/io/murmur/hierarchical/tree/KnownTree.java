@@ -104,6 +104,18 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
                 || directories.stream().anyMatch(directory -> directory.find(group) != null);
     }
 
+    /**
+     * Returns whether this agent has the directory at a level, and the leader below it has not. Only a group's nodes
+     * replicate it, so a leader that it does not list as one has yet to reach the unit.
+     */
+    public boolean leaderLacksDirectory(int level) {
+        Directory directory = directory(level);
+        Descriptor own = directory == null ? null : unit(level - 1);
+        Descriptor listed = directory == null || own == null ? null : directory.find(own.group());
+        Contact leader = own == null ? null : own.node(0);
+        return listed != null && leader != null && listed.numberOf(leader.id()) < 0;
+    }
+
     /** Returns the directory at a level (1 or higher), or null if it is unknown. */
     public @Nullable Directory directory(int level) {
         return level >= 1 && level <= directories.size() ? directories.get(level - 1) : null;
