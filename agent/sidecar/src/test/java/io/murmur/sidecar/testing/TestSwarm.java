@@ -296,5 +296,6 @@ public final class TestSwarm implements AutoCloseable {
     public void close() {
         all().forEach(this::stop);
         bystanders.clear();
+        started = 0;
     }
 }
