@@ -103,6 +103,7 @@ final class Census {
         return new CensusView(
                 id(),
                 entry.question(),
+                asker != null,
                 asker == null ? entry.result() : asker.result(),
                 place != null,
                 choice,

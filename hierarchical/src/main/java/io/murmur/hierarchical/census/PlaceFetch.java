@@ -16,7 +16,8 @@ final class PlaceFetch {
     PlaceFetch(Census census) {
         this.census = census;
         AgentContext local = census.context().local();
-        this.dueNanos = local.nowNanos() + (long) (local.random().nextDouble() * windowNanos());
+        long delayNanos = (long) (local.random().nextDouble() * windowNanos());
+        this.dueNanos = local.nowNanos() + (census.asker() == null ? delayNanos : 0);
     }
 
     private long windowNanos() {

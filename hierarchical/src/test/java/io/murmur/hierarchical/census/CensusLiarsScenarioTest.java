@@ -81,6 +81,22 @@ class CensusLiarsScenarioTest {
         flat.await(6, () -> flat.view(voter, id).counted());
     }
 
+    /** The network plays a flooded asker: it drops the first sums, and then serves only the lowest rank. */
+    @Test
+    void aVoterReturnsToItsFirstCollector() {
+        CensusSwarm flat = new CensusSwarm(100, 1);
+        Hash id = flat.open(300);
+        int first = firstCollector(flat, id);
+        int voter = first % 99 + 1;
+        flat.lie(_ -> true, message -> message instanceof Sum ? null : message);
+        flat.vote(range(voter, voter + 1), id, 1);
+        flat.swarm.run(2 * Swarm.SECOND);
+        assertFalse(flat.view(voter, id).counted());
+
+        flat.lie(agent -> agent != first, message -> message instanceof Sum ? null : message);
+        flat.await(2, () -> flat.view(voter, id).counted());
+    }
+
     @Test
     void aForgedReceiptDoesNotStopAVoter() {
         CensusSwarm flat = new CensusSwarm(9, 1);

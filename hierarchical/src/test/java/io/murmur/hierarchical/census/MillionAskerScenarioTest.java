@@ -37,6 +37,12 @@ class MillionAskerScenarioTest {
     private final BitSet counted = new BitSet();
 
     @Test
+    void theAskerHasItsOwnPlaceAtOnce() {
+        flat.swarm.run(Swarm.MILLI);
+        assertTrue(flat.view(ASKER, id).hasPlace());
+    }
+
+    @Test
     void theCertificateFollowsTheLastBallotWithinTenSeconds() {
         assertTrue(secondsToCertificate(_ -> false) <= 10);
     }

@@ -35,7 +35,7 @@ final class CensusDescriptions {
         return new CensusDocument(
                 view.id().hex(),
                 status(result),
-                explain(view.question(), result),
+                explain(view),
                 question.text(),
                 IntStream.range(0, names.size())
                         .mapToObj(i -> new ChoiceDocument(
@@ -43,7 +43,7 @@ final class CensusDescriptions {
                         .toList(),
                 result.stage() == CensusResult.Stage.CERTIFIED ? names.get(result.leading() - 1) : null,
                 result.missing(view.question().roll()),
-                result.voters() > 0,
+                hasCounts(view),
                 describe(view.question().roll()),
                 mayAnswer(view),
                 view.choice() == 0 ? null : names.get(view.choice() - 1),
@@ -69,13 +69,20 @@ final class CensusDescriptions {
         };
     }
 
+    private static boolean hasCounts(CensusView view) {
+        return view.isOwn() || view.result().voters() > 0;
+    }
+
+    static String explain(CensusView view) {
+        return explain(view.question(), view.result(), hasCounts(view));
+    }
+
     /** Contains no text of the question, so it is safe to log. */
-    static String explain(CensusQuestion question, CensusResult result) {
+    static String explain(CensusQuestion question, CensusResult result, boolean hasCounts) {
         RollHeader roll = question.roll();
         String needed = roll.quorum() + " of " + roll.weight();
         String counts = "the leading choice has " + result.leadingWeight() + " and needs " + needed
                 + "; answers with a weight of " + result.missing(roll) + " are missing";
-        boolean hasCounts = result.voters() > 0;
         return switch (result.stage()) {
             case OPEN -> hasCounts ? counts : "a choice needs " + needed + "; the asker has the counts";
             case CERTIFIED -> "the choice has " + result.leadingWeight() + " and needed " + needed;

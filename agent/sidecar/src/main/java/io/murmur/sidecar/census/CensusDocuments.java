@@ -19,7 +19,7 @@ public final class CensusDocuments {
      * @param choices the choices in the order of their numbers, each with the weight that the asker has counted
      * @param choice the winning choice; present only if the status is {@code decided}
      * @param missing the weight that the asker has not counted
-     * @param hasCounts whether this agent knows of counted answers. While a census is open, only its asker does
+     * @param hasCounts whether this agent knows the counts. While a census is open, only its asker does
      * @param roll the roll that the question names
      * @param mayAnswer whether the census is open, this agent has its place on the roll, and it has not answered
      * @param answer this agent's answer; absent if it has not answered

@@ -52,7 +52,7 @@ public final class CensusLog implements Observer {
                         "{0}: {1}; {2}",
                         choice,
                         text(id, question),
-                        CensusDescriptions.explain(question, result));
+                        CensusDescriptions.explain(question, result, result.voters() > 0));
             }
             case CensusEvent.Rejected(long _, CensusEvent.Reason reason) ->
                 signals.censusRejected(

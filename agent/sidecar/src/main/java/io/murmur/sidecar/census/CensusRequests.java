@@ -76,12 +76,18 @@ final class CensusRequests {
             throw new ApiException(Problem.badRequest("a census stays open for at most "
                     + Duration.ofMillis(Censuses.OPEN_MILLIS_MAX).toDays() + " days"));
         }
-        Hash roll = requireRoll(board).header().root();
+        Roll roll = requireRoll(board);
         long nonce = new SecureRandom().nextLong();
         AskOutcome outcome = Entries.await(node.census(
-                (censuses, now) -> censuses.ask(now, roll, question, nonce), AskOutcome.Declined.NOT_SAVED::equals));
+                (censuses, now) -> censuses.ask(now, roll.header().root(), question, nonce),
+                AskOutcome.Declined.NOT_SAVED::equals));
         return switch (outcome) {
-            case AskOutcome.Opened(Hash id) -> CensusDescriptions.describe(find(id.hex()));
+            case AskOutcome.Opened(Hash id) -> {
+                if (roll.placeOf(node.self().id()) != null) { // so that the response shows that this agent may answer
+                    await(id.hex(), view -> view.hasPlace() || !view.result().isOpen(), SHORT_WAIT);
+                }
+                yield CensusDescriptions.describe(find(id.hex()));
+            }
             case AskOutcome.Declined why -> throw new ApiException(problem(why));
         };
     }
@@ -144,7 +150,7 @@ final class CensusRequests {
 
     CensusDocument cancel(String id) throws ApiException {
         CensusView census = find(id);
-        if (!isOwn(census)) {
+        if (!census.isOwn()) {
             throw new ApiException(Problem.of(
                     ProblemKind.KEY_OWNER,
                     "only agent " + Encodings.hex(census.question().asker()) + " can cancel it"));
@@ -167,8 +173,8 @@ final class CensusRequests {
     CertificateDocument certificate(String id) throws ApiException {
         CensusView census = find(id);
         if (census.result().stage() != CensusResult.Stage.CERTIFIED) {
-            throw new ApiException(Problem.notFound("the census has no certificate: "
-                    + CensusDescriptions.explain(census.question(), census.result())));
+            throw new ApiException(
+                    Problem.notFound("the census has no certificate: " + CensusDescriptions.explain(census)));
         }
         Optional<CensusCertificate> certificate = Entries.await(
                 node.census((censuses, _) -> Optional.ofNullable(censuses.certificate(census.id())), _ -> false));
@@ -178,10 +184,6 @@ final class CensusRequests {
                     + ", which asked, has the certificate; `murmur members --id " + asker + "` finds it"));
         }
         return new CertificateDocument(SwarmFile.CENSUS.text(certificate.get()));
-    }
-
-    boolean isOwn(CensusView census) {
-        return census.question().asker() == node.self().id();
     }
 
     private CensusView find(String id) throws ApiException {

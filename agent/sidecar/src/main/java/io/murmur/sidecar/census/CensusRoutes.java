@@ -128,7 +128,7 @@ public final class CensusRoutes implements Feature {
         return LatestValueStream.response(
                 "censuses", node.config().api().heartbeat().nanos(), board::addListener, board::removeListener, () -> {
                     boolean counts =
-                            board.view().stream().anyMatch(view -> view.result().isOpen() && requests.isOwn(view));
+                            board.view().stream().anyMatch(view -> view.result().isOpen() && view.isOwn());
                     CensusesDocument document = CensusDescriptions.describe(board);
                     return new LatestValueStream.Snapshot(document, document, counts ? COUNTS_NANOS : -1);
                 });

@@ -1,9 +1,11 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.census.CensusDocuments.CensusDocument;
 import io.murmur.sidecar.census.CensusDocuments.CensusesDocument;
 import io.murmur.sidecar.census.CensusDocuments.RollDocument;
 import io.murmur.sidecar.census.CensusDocuments.RollRequestDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,9 +80,16 @@ public final class CensusCommand implements Runnable {
             return 0;
         }
 
+        private static String ownPart(CensusDocument census) {
+            return census.answer() == null
+                    ? ""
+                    : "; this agent answered " + Display.line(census.answer())
+                            + (census.counted() ? ", which is counted" : "");
+        }
+
         private void printChanged(CensusesDocument known, PrintWriter out) {
             List<String> lines = known.censuses().reversed().stream()
-                    .map(census -> VotingText.shortId(census.id()) + "  " + CensusClient.line(census))
+                    .map(census -> VotingText.shortId(census.id()) + "  " + CensusClient.line(census) + ownPart(census))
                     .toList();
             lines.stream().filter(line -> !last.contains(line)).forEach(out::println);
             last = lines;
