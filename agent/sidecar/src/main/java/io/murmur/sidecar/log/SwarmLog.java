@@ -15,6 +15,8 @@ import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,10 +37,23 @@ public final class SwarmLog implements Observer, AutoCloseable {
 
     private final Map<MemberTransition, MemberList> pending = new EnumMap<>(MemberTransition.class);
     private final Map<MemberTransition, Long> loggedNanos = new EnumMap<>(MemberTransition.class);
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("murmur-swarm-log").factory());
+    /** The lines that need no delay and have not been written yet. */
+    private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
+    /** Held while those are written, so that {@link #close} waits for them and the event loop does not. */
+    private final Object writing = new Object();
+
+    private final ScheduledExecutorService executor;
     private volatile boolean joining;
     private volatile @Nullable Node node;
+
+    public SwarmLog() {
+        this(Executors.newSingleThreadScheduledExecutor(
+                Thread.ofVirtual().name("murmur-swarm-log").factory()));
+    }
+
+    SwarmLog(ScheduledExecutorService executor) {
+        this.executor = executor;
+    }
 
     /** Starts checking every second whether the agent is cut off. */
     public void start(Node started) {
@@ -147,7 +162,16 @@ public final class SwarmLog implements Observer, AutoCloseable {
     }
 
     private void logAsync(Level level, String message, Object... parameters) {
-        after(0, () -> LOG.log(level, message, parameters));
+        due.add(() -> LOG.log(level, message, parameters));
+        after(0, this::writeDue);
+    }
+
+    private void writeDue() {
+        synchronized (writing) {
+            for (Runnable line = due.poll(); line != null; line = due.poll()) {
+                line.run();
+            }
+        }
     }
 
     private void after(long nanos, Runnable task) {
@@ -156,10 +180,11 @@ public final class SwarmLog implements Observer, AutoCloseable {
         }
     }
 
-    /** Logs the pending member changes and stops. */
+    /** Logs the lines that are due and the pending member changes, and stops. */
     @Override
     public void close() {
         executor.shutdownNow();
+        writeDue();
         synchronized (this) {
             pending.forEach(
                     (transition, members) -> LOG.log(transition.level(), transition.message(members.count()), members));

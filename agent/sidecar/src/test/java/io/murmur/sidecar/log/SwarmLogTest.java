@@ -9,6 +9,10 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +20,14 @@ import org.junit.jupiter.api.Test;
 
 class SwarmLogTest {
     private final Lines lines = new Lines(SwarmLog.class).all();
-    private final SwarmLog log = new SwarmLog();
+    private final SwarmLog log = new SwarmLog(busyExecutor());
+
+    /** Returns an executor that never gets to a task, so that no timer of the log fires during a test. */
+    private static ScheduledExecutorService busyExecutor() {
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
+        var _ = executor.submit(() -> new CountDownLatch(1).await(1, TimeUnit.DAYS));
+        return executor;
+    }
 
     @AfterEach
     void close() {
@@ -43,6 +54,16 @@ class SwarmLogTest {
                         "INFO dan at 10.0.0.4:7946 left",
                         "INFO eve at 10.0.0.5:7946 is back"),
                 lines.seen());
+    }
+
+    @Test
+    void theLastLinesOfAnAgentThatLeavesAreWrittenBeforeItExits() {
+        log.event(new Event.LifecycleChanged(Lifecycle.LEAVING));
+        log.event(new Event.LifecycleChanged(Lifecycle.LEFT));
+        log.close();
+
+        assertEquals(
+                List.of("INFO this agent is leaving the swarm", "INFO this agent has left the swarm"), lines.seen());
     }
 
     @Test
