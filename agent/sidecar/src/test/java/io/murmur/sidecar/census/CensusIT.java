@@ -47,6 +47,7 @@ class CensusIT extends InBothTopologies {
             certify();
             split();
             cancel();
+            damageRoll();
         } finally {
             agents.forEach(swarm::stop); // before their directories go
         }
@@ -136,6 +137,19 @@ class CensusIT extends InBothTopologies {
         assertContains(succeed(1, "decisions", id, "--wait=10s"), "never mind: cancelled");
         assertContains(succeed(1, "census", "watch", "--count=1"), "never mind: cancelled");
         assertContains(succeed(0, "census", "list"), "blue or green", "3 of a weight of 3 decide");
+    }
+
+    /** The agent still has the earlier roll, but must not ask it. */
+    private void damageRoll() throws IOException {
+        Files.writeString(folder.resolve("swarm.roll"), "damaged");
+        CommandResult first = await(
+                0,
+                result -> result.code() == 0 || result.err().contains("is not a roll"),
+                "propose",
+                "stale",
+                "--until=10m",
+                "--census");
+        assertEquals(1, first.code(), first::toString);
     }
 
     private String propose(String text) {

@@ -44,6 +44,19 @@ class CounterFolderTest {
     }
 
     @Test
+    void aBaseIsAnEighthOfTheRetentionOldBeforeItsSharesAreDeleted() {
+        counting.add(0, 1);
+        for (int step = 0; CountingSwarm.jobs(swarm.agent(0)).base().equals(Base.NONE); step++) {
+            assertTrue(step < 2_000, "never folded");
+            swarm.run(SECOND / 10);
+        }
+        swarm.run(RETENTION / 8 - SECOND);
+        swarm.running()
+                .forEach(agent ->
+                        assertEquals(1, CountingSwarm.jobs(agent).obsolete().size()));
+    }
+
+    @Test
     void aPartitionThatSpansManyPeriodsLosesNothing() {
         counting.add(0, 1_000);
         swarm.run(RETENTION);
