@@ -3,7 +3,7 @@ package io.murmur.sidecar.http;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Caller;
-import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.write.Creation;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.http;
 
-import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.write.Creation;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.RequestSignals.Request;
 import io.netty.handler.codec.http.HttpRequest;

@@ -20,10 +20,10 @@ import io.murmur.sidecar.kv.BatchDocuments.ChangesDocument;
 import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.GuardedDraft;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.GuardedDraft;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -70,7 +70,7 @@ final class BatchRequests {
 
     private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
         Entries.requireAdmitted(node);
-        return switch (Entries.await(node.write(drafts, request.creation()))) {
+        return switch (Entries.await(node.writes().write(drafts, request.creation()))) {
             case BatchOutcome.Written(List<Entry> applied) -> applied;
             case BatchOutcome.Rejected(WriteRejection reason, int draft) ->
                 throw new ApiException(

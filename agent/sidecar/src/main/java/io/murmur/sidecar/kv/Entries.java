@@ -28,11 +28,11 @@ import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.NotPersistedException;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -98,8 +98,9 @@ public final class Entries {
         EntryDraft.Value inline = new EntryDraft.Value(Bytes.of(value));
         return awaitEntry(
                 lifetime.expires()
-                        ? node.write(new EntryDraft(Bytes.of(key), inline, scope, lifetime), condition, creation)
-                        : node.put(key, value, scope, condition, creation));
+                        ? node.writes()
+                                .write(new EntryDraft(Bytes.of(key), inline, scope, lifetime), condition, creation)
+                        : node.writes().put(key, value, scope, condition, creation));
     }
 
     /** Returns the value of an entry. A large value may have to be fetched from another agent. */
@@ -121,7 +122,7 @@ public final class Entries {
     public Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
         get(key, scope);
         requireAdmitted(node);
-        return awaitEntry(node.delete(key, scope, condition, creation));
+        return awaitEntry(node.writes().delete(key, scope, condition, creation));
     }
 
     /** Waits until {@code copies} agents have the entry. Throws on timeout. */

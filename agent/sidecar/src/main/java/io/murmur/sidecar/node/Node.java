@@ -7,7 +7,6 @@ import io.murmur.hierarchical.merging.MergingValues;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.agent.BatchOutcome;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
@@ -33,6 +32,9 @@ import io.murmur.sidecar.store.RestoredState;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.sidecar.transport.Links;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
+import io.murmur.sidecar.write.Writes;
 import io.netty.channel.EventLoop;
 import java.util.HexFormat;
 import java.util.List;
@@ -249,36 +251,13 @@ public final class Node implements AutoCloseable {
 
     // --- commands --------------------------------------------------------------------------------------------------
 
+    public Writes writes() {
+        return new Writes(this::write);
+    }
+
     /** Writes a value. Completes once the write is visible to local reads. */
     public CompletableFuture<Outcome> put(byte[] key, byte[] value, Scope scope) {
-        return put(key, value, scope, Condition.NONE, Creation.UNTRACED);
-    }
-
-    /** Writes a value if a condition holds, and fails with {@link Condition.Unmet} otherwise. */
-    public CompletableFuture<Outcome> put(
-            byte[] key, byte[] value, Scope scope, Condition condition, Creation creation) {
-        return write(key, scope, condition, (agent, now) -> agent.put(now, key, value, scope, creation.at(now)));
-    }
-
-    /** Writes an entry, which may be an expiring one. */
-    public CompletableFuture<Outcome> write(EntryDraft draft, Condition condition, Creation creation) {
-        return write(
-                draft.key().toArray(),
-                draft.scope(),
-                condition,
-                (agent, now) -> agent.write(now, draft, creation.at(now)));
-    }
-
-    /** Writes a batch atomically, or nothing if any condition fails. No two entries may share a key and scope. */
-    public CompletableFuture<BatchOutcome> write(List<GuardedDraft> guarded, Creation creation) {
-        List<EntryDraft> drafts = guarded.stream().map(GuardedDraft::draft).toList();
-        return write((agent, now) -> {
-            for (int i = 0; i < drafts.size(); i++) {
-                EntryDraft draft = drafts.get(i);
-                guarded.get(i).condition().check(agent, draft.key().toArray(), draft.scope(), i);
-            }
-            return agent.write(now, drafts, creation.at(now));
-        });
+        return writes().put(key, value, scope, Condition.NONE, Creation.UNTRACED);
     }
 
     /** Writes a large value, which is gossiped by reference. */
@@ -286,7 +265,7 @@ public final class Node implements AutoCloseable {
             byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation) {
         return values.write(value, content -> {
             EntryDraft.LargeValue reference = new EntryDraft.LargeValue(content, value.length);
-            return write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition, creation);
+            return writes().write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition, creation);
         });
     }
 
@@ -310,11 +289,6 @@ public final class Node implements AutoCloseable {
     /** Removes the large values that no entry refers to. */
     void sweep() {
         values.sweep();
-    }
-
-    /** Deletes a key. */
-    public CompletableFuture<Outcome> delete(byte[] key, Scope scope, Condition condition, Creation creation) {
-        return write(key, scope, condition, (agent, now) -> agent.delete(now, key, scope, creation.at(now)));
     }
 
     /**
@@ -417,14 +391,6 @@ public final class Node implements AutoCloseable {
         CompletableFuture<T> result = new CompletableFuture<>();
         onLoop(() -> result.complete(host.command(command)), result);
         return result;
-    }
-
-    private CompletableFuture<Outcome> write(
-            byte[] key, Scope scope, Condition condition, NettyHost.Command<Outcome> command) {
-        return write((agent, now) -> {
-            condition.check(agent, key, scope, Condition.Unmet.ALONE);
-            return command.on(agent, now);
-        });
     }
 
     /** Runs a command that writes, once the agent is ready. Completes as {@code store.sync} demands. */

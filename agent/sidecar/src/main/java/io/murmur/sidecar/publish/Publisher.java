@@ -10,9 +10,9 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -107,7 +107,7 @@ public final class Publisher {
     /** Writes an entry without making it a desired value: it is neither retried nor renewed. */
     public CompletableFuture<Outcome> writeOnce(String name, Bytes value, Lifetime lifetime) {
         EntryDraft draft = new EntryDraft(Bytes.of(key(name)), new EntryDraft.Value(value), scope, lifetime);
-        return node.write(draft, Condition.NONE, Creation.UNTRACED);
+        return node.writes().write(draft, Condition.NONE, Creation.UNTRACED);
     }
 
     /** Returns this agent's entry with a name, or null if it is absent or has expired. */
@@ -148,7 +148,7 @@ public final class Publisher {
 
     private CompletableFuture<@Nullable Outcome> write(String name, Desired desired) {
         CompletableFuture<Outcome> write = desired.value == null
-                ? node.delete(key(name), scope, Condition.NONE, Creation.UNTRACED)
+                ? node.writes().delete(key(name), scope, Condition.NONE, Creation.UNTRACED)
                 : writeOnce(name, desired.value, desired.lifetime);
         Slot slot = new Slot(desired, write.<@Nullable Outcome>thenApply(outcome -> outcome), node.nowNanos());
         slots.put(name, slot);

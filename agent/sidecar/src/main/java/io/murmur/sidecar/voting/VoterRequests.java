@@ -21,8 +21,6 @@ import io.murmur.sidecar.http.PolledWatches;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
@@ -30,6 +28,8 @@ import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 

@@ -12,11 +12,11 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Topology;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,6 +100,7 @@ class AdmissionIT {
             Eventually.until(() -> !revocations(swarm.node(1)).isEmpty() && !swarm.hasPeers(2));
             for (Entry entry : revocations(swarm.node(0))) {
                 swarm.node(0)
+                        .writes()
                         .delete(entry.keyBytes(), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                         .join();
             }

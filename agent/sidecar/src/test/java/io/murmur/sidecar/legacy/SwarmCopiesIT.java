@@ -9,12 +9,12 @@ import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,6 +72,7 @@ class SwarmCopiesIT {
     private void witness() {
         byte[] key = OwnedName.of(List.of(reader.node().writer()), MARKER).key();
         reader.node()
+                .writes()
                 .delete(key, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                 .join();
     }

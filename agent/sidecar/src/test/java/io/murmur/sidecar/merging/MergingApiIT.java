@@ -17,11 +17,11 @@ import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.merging.MergingDocuments.MapDocument;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -166,6 +166,7 @@ class MergingApiIT {
                     .superseded()
                     .getFirst();
             agent.node()
+                    .writes()
                     .delete(superseded.entry().keyBytes(), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                     .get();
             api.put("/v1/maps/m/fields/last", "");

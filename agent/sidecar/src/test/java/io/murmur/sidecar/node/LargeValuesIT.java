@@ -12,6 +12,8 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.store.EphemeralStore;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +46,8 @@ class LargeValuesIT {
             write(agent, 0, 0);
             write(agent, 1, 1);
             assertEquals(new Outcome.Rejected(WriteRejection.FULL), write(agent, 2, 2));
-            agent.delete(new byte[] {1}, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+            agent.writes()
+                    .delete(new byte[] {1}, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                     .join();
             written(write(agent, 2, 2));
             assertEquals(value(0), agent.content(stored(agent, 0)).join());

@@ -19,6 +19,8 @@ import io.murmur.sidecar.security.OpenResult;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.StoreException;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.write.Condition;
+import io.murmur.sidecar.write.Creation;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -52,6 +54,7 @@ class NodeIT {
             swarm.awaitEverywhere("colour", "blue");
             swarm.nodes()
                     .getLast()
+                    .writes()
                     .delete("colour".getBytes(StandardCharsets.UTF_8), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                     .join();
             swarm.awaitEverywhere("colour", null);

@@ -1,4 +1,4 @@
-package io.murmur.sidecar.node;
+package io.murmur.sidecar.write;
 
 import io.murmur.protocol.agent.EntryDraft;
 
