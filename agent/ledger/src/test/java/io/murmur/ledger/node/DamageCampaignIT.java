@@ -63,8 +63,10 @@ class DamageCampaignIT {
     private static void run(Path folder, int firstSeed, int cases) {
         Map<String, Map<Outcome, Integer>> counts = new ConcurrentSkipListMap<>();
         Queue<String> failures = new ConcurrentLinkedQueue<>();
-        // A case mostly waits for timeouts.
-        try (ExecutorService together = Executors.newFixedThreadPool(Integer.getInteger("damage.threads", 10))) {
+        // A case mostly waits for timeouts, but too many at once keep each other from electing a leader.
+        int threads =
+                Integer.getInteger("damage.threads", 2 * Runtime.getRuntime().availableProcessors());
+        try (ExecutorService together = Executors.newFixedThreadPool(threads)) {
             for (int i = 0; i < cases; i++) {
                 int seed = firstSeed + i;
                 Fault fault = FAULTS.get(seed % FAULTS.size());

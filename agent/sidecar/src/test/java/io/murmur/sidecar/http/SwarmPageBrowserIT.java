@@ -98,7 +98,7 @@ class SwarmPageBrowserIT {
             browser.await(HEADLINE + " === '9 members are alive in " + groups.size() + " groups'");
             browser.await("document.getElementById('members').innerText.includes('of this agent’s group')");
 
-            groups.getLast().forEach(swarm::stop);
+            swarm.kill(groups.getLast());
             browser.await(HEADLINE + " === 'At least " + swarm.agents().size() + " members are alive in "
                     + (groups.size() - 1) + " groups. 1 group is lost'");
             browser.await("document.getElementById('troubles').textContent.includes('murmur forget --group')");

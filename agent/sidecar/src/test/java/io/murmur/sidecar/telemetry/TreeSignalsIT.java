@@ -29,11 +29,10 @@ class TreeSignalsIT {
             assertTrue(exports(metrics, "murmur_gather_outcome=\"whole\""), "the fixture has gathered");
             assertFalse(exports(metrics, LOST));
 
-            swarm.groups().stream()
+            swarm.kill(swarm.groups().stream()
                     .filter(group -> !group.contains(observed))
                     .min(Comparator.comparingInt(List::size))
-                    .orElseThrow()
-                    .forEach(swarm::stop);
+                    .orElseThrow());
 
             Eventually.until(
                     () -> !Objects.requireNonNull(observed.node().view().tree())
