@@ -5907,7 +5907,7 @@ components:
           description: the weight that the asker has not counted
         hasCounts:
           type: boolean
-          description: "whether this agent knows of counted answers. While a census is open, only its asker does"
+          description: "whether this agent knows the counts. While a census is open, only its asker does"
         roll:
           $ref: "#/components/schemas/Roll"
           description: the roll that the question names
