@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -76,7 +77,11 @@ class TreeServicesIT {
     }
 
     private static InstancesDocument find(String query) throws Exception {
-        return Json.read(Requests.to(seeker()).get("/v1/services/" + query).body(), InstancesDocument.class);
+        return find(seeker(), query);
+    }
+
+    private static InstancesDocument find(Sidecar agent, String query) throws Exception {
+        return Json.read(Requests.to(agent).get("/v1/services/" + query).body(), InstancesDocument.class);
     }
 
     private static int targets(String query) throws Exception {
@@ -148,12 +153,12 @@ class TreeServicesIT {
     void theFirstDnsQueryForAServiceOrMemberOfAnotherGroupIsAnswered() throws Exception {
         Sidecar remote = otherGroups().getFirst().getFirst();
         try (DnsClient dns = new DnsClient(remote)) {
+            assertFirstQueryIsDenied(remote, dns, ".service.murmur");
             assertEquals(new Response(0, AGENTS), dns.query("web.service.murmur"));
-            assertEquals(new Response(DnsClient.NXDOMAIN, 0), dns.query("nothing.service.murmur"));
             Member member = seeker().node().self();
             assertEquals(new Response(0, 1), dns.query(member.name() + ".member.murmur"));
             assertEquals(new Response(0, 1), dns.query(Encodings.hex(member.id()) + ".member.murmur"));
-            assertEquals(new Response(DnsClient.NXDOMAIN, 0), dns.query("nobody.member.murmur"));
+            assertFirstQueryIsDenied(remote, dns, ".member.murmur");
 
             int unknown = 0;
             for (int i = 0; i < 40; i++) {
@@ -164,6 +169,18 @@ class TreeServicesIT {
             }
             assertTrue(unknown >= 20, "a query beyond the rate limit cannot know, but only " + unknown + " said so");
         }
+    }
+
+    /** An agent denies nothing while the tree is changing. Each attempt has a new name, so that it is a first query. */
+    private static void assertFirstQueryIsDenied(Sidecar agent, DnsClient dns, String branch) throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        Response response = Eventually.read(
+                () -> {
+                    Eventually.until(() -> isWhole(find(agent, "nothing"), 0));
+                    return dns.query("absent-" + attempts.incrementAndGet() + branch);
+                },
+                received -> received.code() != DnsClient.SERVFAIL);
+        assertEquals(new Response(DnsClient.NXDOMAIN, 0), response);
     }
 
     @Test
