@@ -133,9 +133,11 @@ class CensusIT extends InBothTopologies {
         String id = propose("never mind");
         refused(1, "can cancel it", "cancel", id);
         assertContains(succeed(1, "census", "list", "--json"), "\"hasCounts\":false");
+        assertContains(succeed(0, "census", "watch", "--count=1"), "never mind: open (accept 0, ");
         succeed(0, "cancel", id);
         assertContains(succeed(1, "decisions", id, "--wait=10s"), "never mind: cancelled");
-        assertContains(succeed(1, "census", "watch", "--count=1"), "never mind: cancelled");
+        assertContains(
+                succeed(1, "census", "watch", "--count=1"), "never mind: cancelled", "this agent answered reject");
         assertContains(succeed(0, "census", "list"), "blue or green", "3 of a weight of 3 decide");
     }
 
