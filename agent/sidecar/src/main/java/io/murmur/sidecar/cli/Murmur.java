@@ -56,6 +56,7 @@ import io.murmur.sidecar.cli.voting.VerifyCommand;
 import io.murmur.sidecar.cli.voting.VoteCommand;
 import io.murmur.sidecar.cli.voting.VotersCommand;
 import io.murmur.sidecar.demo.DemoCommand;
+import io.murmur.sidecar.demo.DevCommand;
 import io.murmur.sidecar.http.JsonException;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
@@ -101,6 +102,7 @@ public final class Murmur implements Runnable {
     /** In the order of the help and the manual. */
     private static final List<Class<?>> COMMANDS = List.of(
             AgentCommand.class,
+            DevCommand.class,
             MembersCommand.class,
             ForgetCommand.class,
             TagCommand.class,

@@ -1,47 +1,28 @@
 package io.murmur.sidecar.demo;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
-import io.murmur.config.text.ConfigException;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** Nine agents in three zones, running in this process, with a three-shard ledger in a temporary directory. */
 final class ExchangeAgents implements AutoCloseable {
-    static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve", "finn", "gus", "hana", "ivo");
+    static final List<String> NAMES = LocalAgents.NAMES.subList(0, 9);
     static final int SHARDS = 3;
 
-    private final Keyring keyring = Keyring.of("demo", List.of(Keyring.generate(new SecureRandom())));
-    private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
     private final List<String> addresses = freeAddresses();
-    private final Path directory = Files.createTempDirectory("murmur-exchange");
-    private boolean closed;
+    private final LocalAgents agents = new LocalAgents("murmur-exchange");
 
     ExchangeAgents() throws IOException {}
 
@@ -49,18 +30,13 @@ final class ExchangeAgents implements AutoCloseable {
     private static List<String> freeAddresses() throws IOException {
         Set<String> addresses = new LinkedHashSet<>();
         while (addresses.size() < NAMES.size()) {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-                addresses.add("127.0.0.1:" + socket.getLocalPort());
-            }
+            addresses.add(LocalAgents.HOST + ":" + LocalAgents.freePort(0));
         }
         return List.copyOf(addresses);
     }
 
     /** Starts an agent, or restarts it from its data directory. */
-    synchronized void start(String name) throws IOException, InterruptedException {
-        if (closed) {
-            return;
-        }
+    void start(String name) throws IOException, InterruptedException {
         int number = NAMES.indexOf(name);
         String address = addresses.get(number);
         String yaml =
@@ -69,17 +45,7 @@ final class ExchangeAgents implements AutoCloseable {
                 api: {enabled: false}
                 ledger: {bind: "%s", founders: %s, shards: %s}
                 """.formatted(name, number % 3, address, addresses.get(0), addresses.get(1), address, NAMES, SHARDS);
-        try {
-            Config config = ConfigReader.read(
-                    "demo",
-                    yaml,
-                    Map.of(
-                            ConfigReader.variable("store.dataDir"),
-                            directory.resolve(name).toString()));
-            running.put(name, Sidecar.start(config, keyring, "demo", List.of()));
-        } catch (ConfigException | StoreException | IllegalArgumentException e) {
-            throw new IOException(name + " failed to start: " + e.getMessage(), e);
-        }
+        agents.start(name, yaml, Map.of());
     }
 
     /** Waits until the ledger is founded and every shard responds. */
@@ -92,16 +58,13 @@ final class ExchangeAgents implements AutoCloseable {
     }
 
     /** Stops an agent without notifying the others. */
-    synchronized void stop(String name) {
-        Sidecar agent = running.remove(name);
-        if (agent != null) {
-            agent.close();
-        }
+    void stop(String name) {
+        agents.stop(name);
     }
 
     /** Returns the name of a shard's current leader. */
     Optional<String> leader(int shard) {
-        return running.values().stream()
+        return agents.running().stream()
                 .flatMap(agent -> ledger(agent).status().shards().stream())
                 .filter(one -> one.shard() == shard && one.part() == LedgerStatus.Part.LEADER)
                 .map(LedgerStatus.OfShard::leader)
@@ -110,9 +73,7 @@ final class ExchangeAgents implements AutoCloseable {
 
     /** Returns the ledger through any running agent. */
     Ledger ledger() {
-        return NAMES.stream()
-                .map(running::get)
-                .filter(Objects::nonNull)
+        return agents.running().stream()
                 .findFirst()
                 .map(ExchangeAgents::ledger)
                 .orElseThrow(() -> new LedgerException(LedgerException.Reason.UNAVAILABLE, "no agent is running"));
@@ -123,21 +84,7 @@ final class ExchangeAgents implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            running.values().forEach(agent -> threads.execute(agent::close));
-        }
-        running.clear();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public void close() {
+        agents.close();
     }
 }

@@ -1,4 +1,4 @@
-/** The demos, which run a small swarm of real agents in one process. */
+/** {@code murmur dev} and the demos, which run a small swarm of real agents in one process. */
 @NullMarked
 package io.murmur.sidecar.demo;
 
