@@ -52,6 +52,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <uplot.version>1.6.30</uplot.version>
+    <preact.version>10.26.4</preact.version>
+    <htm.version>3.1.1</htm.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <corretto.version>2.5.0</corretto.version>
     <jblst.version>0.3.17</jblst.version>
@@ -334,6 +336,16 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>preact</artifactId>
+        <version>${preact.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mvnpm</groupId>
+        <artifactId>htm</artifactId>
+        <version>${htm.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
