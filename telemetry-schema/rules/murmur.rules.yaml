@@ -195,6 +195,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot persist its state."
           description: "`./murmur health` on this agent shows the cause, usually a full disk (`df -h`). Free some space; the agent retries automatically."
+      - alert: MurmurProgramFails
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"program\"}) > 0"
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The program in agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has failed, or is blocked."
+          description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
       - alert: MurmurStateFull
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"memory\"}) > 0"
         for: 15s

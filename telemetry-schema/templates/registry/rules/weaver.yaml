@@ -244,6 +244,13 @@ params:
       summary: "Agent AGENT cannot persist its state."
       description: "`./murmur health` on this agent shows the cause, usually a full disk (`df -h`). Free some space; the agent retries automatically."
 
+    - alert: MurmurProgramFails
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="program"}) > 0
+      for: 1m
+      severity: warning
+      summary: "The program in agent AGENT has failed, or is blocked."
+      description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
+
     - alert: MurmurStateFull
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="memory"}) > 0
       for: 15s

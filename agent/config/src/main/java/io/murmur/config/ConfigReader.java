@@ -87,6 +87,11 @@ public final class ConfigReader {
         }
     }
 
+    /** Reads options alone, without loading the YAML parser. Errors about several of them refer to {@code name}. */
+    public static Config read(String name, Map<String, Setting> options) throws ConfigException {
+        return new ConfigReader(options, Map.of()).bind(new Yaml.Mapping(Map.of(), new Yaml.Mark(name, 0, 0)));
+    }
+
     private Config bind(Yaml document) throws ConfigException {
         Binder binder = new Binder(this::findOverride);
         Config config = binder.bind(Config.DEFAULT, document, "");

@@ -56,6 +56,11 @@ public final class TrustedCertificates {
         }
     }
 
+    /** Disables {@link #addSystemAuthorities}, in a JVM that belongs to an application. */
+    public static synchronized void keepDefaults() {
+        installed = true;
+    }
+
     private static Optional<Path> bundle(@Nullable String named) {
         return named == null || named.isEmpty()
                 ? BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst()

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The values that this agent reports. A measurement goes stale, so they end with the process. Thread-safe; no method
  * blocks. A returned future is that of a {@link FactPublisher}, and is complete if the write has been deferred.
  */
-final class OwnReadings {
+public final class OwnReadings {
     private final Node node;
     private final FactPublisher publisher;
 
@@ -42,7 +42,7 @@ final class OwnReadings {
     }
 
     /** Sets a reading. Throws if there is no room for it, and then changes nothing. */
-    synchronized CompletableFuture<@Nullable Outcome> report(String name, Reading reading) throws ApiException {
+    public synchronized CompletableFuture<@Nullable Outcome> report(String name, Reading reading) throws ApiException {
         if (!current().hasRoomFor(name)) {
             throw new ApiException(Problem.of(
                     ProblemKind.AGGREGATES,
@@ -61,7 +61,7 @@ final class OwnReadings {
         return publish();
     }
 
-    synchronized CompletableFuture<@Nullable Outcome> withdraw(String name) {
+    public synchronized CompletableFuture<@Nullable Outcome> withdraw(String name) {
         if (reporter != null) {
             reporter.withdraw(name);
         }

@@ -39,6 +39,10 @@ public final class ReportRoutes implements Feature {
         var _ = own.publish(); // at once, because the store may have the values of an earlier run
     }
 
+    public OwnReadings readings() {
+        return own;
+    }
+
     @Override
     public List<Route> routes() {
         return List.of(

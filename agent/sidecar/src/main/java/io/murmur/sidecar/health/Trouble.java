@@ -49,7 +49,9 @@ public enum Trouble {
     /** Other agents refuse this one, because its passport is missing, expired or revoked. */
     ADMISSION(false),
     /** The agent has no capacity for another revocation. */
-    REVOCATIONS(true);
+    REVOCATIONS(true),
+    /** The program of an embedded agent has failed, or is blocked. The agent itself is unaffected. */
+    PROGRAM(false);
 
     private final boolean ready;
 

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The agent's HTTP servers: the API on TCP and on a Unix socket, and the health endpoint. */
@@ -31,7 +32,7 @@ public final class Servers implements AutoCloseable {
     /**
      * Starts the configured servers.
      *
-     * @param routes the complete API
+     * @param routes the complete API, which is only built if it is served
      * @param healthRoutes the routes served on {@code api.health}
      * @param signals the request telemetry; null if telemetry is off
      * @throws IllegalArgumentException if the API would be exposed unintentionally, an address is in use, or a token,
@@ -39,7 +40,10 @@ public final class Servers implements AutoCloseable {
      * @throws UnknownHostException if a bind address cannot be resolved
      */
     public static Servers start(
-            Node node, List<Route> routes, List<Route> healthRoutes, @Nullable RequestSignals signals)
+            Node node,
+            Supplier<List<Route>> routes,
+            Supplier<List<Route>> healthRoutes,
+            @Nullable RequestSignals signals)
             throws UnknownHostException, InterruptedException {
         Config.Api config = node.config().api();
         Servers servers = new Servers(config, Access.of(config, node.troubles()), signals);
@@ -55,16 +59,16 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private void bind(Node node, List<Route> routes, List<Route> healthRoutes)
+    private void bind(Node node, Supplier<List<Route>> routes, Supplier<List<Route>> healthRoutes)
             throws UnknownHostException, InterruptedException {
         if (!config.health().isEmpty()) {
-            RouteTable table = new RouteTable(healthRoutes);
+            RouteTable table = new RouteTable(healthRoutes.get());
             health = listen("api.health", HostPort.parse(config.health()), context(table, guard(node), Access.OPEN));
         }
         if (!config.enabled() && config.socket().isEmpty()) {
             return;
         }
-        RouteTable table = new RouteTable(routes, true);
+        RouteTable table = new RouteTable(routes.get(), true);
         if (config.enabled()) {
             checkExposure(config.bind().resolve());
             api = listen("api.bind", config.bind(), context(table, guard(node), access));

@@ -386,6 +386,11 @@ public final class Node implements AutoCloseable {
         return leaving.thenCompose(requested -> left);
     }
 
+    /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */
+    public <T> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
+        return execute(command::apply);
+    }
+
     /** Runs a command on the event loop. */
     <T extends @Nullable Object> CompletableFuture<T> execute(NettyHost.Command<T> command) {
         CompletableFuture<T> result = new CompletableFuture<>();

@@ -12,6 +12,7 @@ import io.murmur.sidecar.admission.OwnCredentials;
 import io.murmur.sidecar.admission.PassportAdmission;
 import io.murmur.sidecar.admission.RevocationEntries;
 import io.murmur.sidecar.aggregate.AggregateRoutes;
+import io.murmur.sidecar.aggregate.OwnReadings;
 import io.murmur.sidecar.aggregate.ReportRoutes;
 import io.murmur.sidecar.census.CensusLog;
 import io.murmur.sidecar.census.CensusQuestions;
@@ -91,11 +92,12 @@ final class Features {
     private final RevocationEntries revocationEntries;
     private final @Nullable LedgerGossip ledgerGossip;
 
-    /** The started features that the command line and tests call directly. */
+    /** The started features that the command line, programs and tests call directly. */
     record Handles(
             Operations operations,
             Services services,
             Registrations registrations,
+            OwnReadings readings,
             @Nullable DnsServer dns,
             @Nullable LedgerHost ledger) {}
 
@@ -159,7 +161,7 @@ final class Features {
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new AggregateRoutes(node, entries, signals));
-        add(new ReportRoutes(node, entries, signals));
+        ReportRoutes reports = add(new ReportRoutes(node, entries, signals));
         add(new ChoiceRoutes(node, tags));
         add(new ServiceRoutes(node, services));
         add(new RegistrationRoutes(registrations, entries));
@@ -178,7 +180,7 @@ final class Features {
             telemetry.observeFaulty(refusals::faulty);
         }
         handlers.start(node, tags.inbox(node), signals);
-        return new Handles(operations, services, registrations, dns, ledger);
+        return new Handles(operations, services, registrations, reports.readings(), dns, ledger);
     }
 
     private void startMerging(MergingRequests requests, Watches watches) {

@@ -7,6 +7,7 @@ import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.admin.HealthRoutes;
 import io.murmur.sidecar.admin.Operations;
 import io.murmur.sidecar.admission.PassportAdmission;
+import io.murmur.sidecar.aggregate.OwnReadings;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.health.Troubles;
@@ -107,11 +108,7 @@ public final class Sidecar implements AutoCloseable {
             }
             node = Node.start(config, keyring, store, loop.next(), all, troubles, admission);
             Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
-            Servers servers = Servers.start(
-                    node,
-                    features.routes(),
-                    new HealthRoutes(node).routes(false),
-                    telemetry == null ? null : telemetry.requests());
+            Servers servers = serve(node, features, telemetry);
             if (telemetry != null) {
                 telemetry.start(node);
             }
@@ -124,6 +121,15 @@ public final class Sidecar implements AutoCloseable {
                 new Resources(features, node == null ? store::close : node::close, telemetry, loop).close();
             }
         }
+    }
+
+    private static Servers serve(Node node, Features features, @Nullable AgentTelemetry telemetry)
+            throws UnknownHostException, InterruptedException {
+        return Servers.start(
+                node,
+                features::routes,
+                () -> new HealthRoutes(node).routes(false),
+                telemetry == null ? null : telemetry.requests());
     }
 
     private static HeapShares heap(Config config) {
@@ -175,6 +181,11 @@ public final class Sidecar implements AutoCloseable {
 
     public Registrations registrations() {
         return handles.registrations();
+    }
+
+    /** Returns the values that this agent reports. */
+    public OwnReadings readings() {
+        return handles.readings();
     }
 
     /** Returns the API server, or null if it is disabled. */

@@ -198,6 +198,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case PASSPORT -> null; // has its own gauge, which only agents with passports export
             case LEDGER -> null; // has its own gauge, by cause
             case ADMISSION, REVOCATIONS -> AgentTrouble.ADMISSION;
+            case PROGRAM -> AgentTrouble.PROGRAM;
             case TREE -> AgentTrouble.TREE;
             case LOST, MEMBER -> null; // each has its own gauge
             case TOPOLOGY -> null; // the gauge of legacy agents shows it

@@ -2,6 +2,7 @@ package io.murmur.sidecar.transport;
 
 import io.murmur.config.Sockets;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.DefaultChannelId;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
@@ -32,6 +33,8 @@ public final class EventLoops {
         String machine = "io.netty.machineId";
         if (System.getProperty(machine) == null) {
             System.setProperty(machine, "00:00:00:00:00:00:00:01");
+            var _ = DefaultChannelId.newInstance(); // reads the property, once
+            System.clearProperty(machine);
         }
     }
 

@@ -22,6 +22,7 @@ export const REMEDIES = {
   admission: ['Give this agent a valid passport.', ['health']],
   census: ['Install the roll that the authority signed, or the library that the reason names.', ['health']],
   revocations: ['Replace the authority of the swarm, and issue new passports.', ['health']],
+  program: ['Fix the line of the program that the reason names, and restart its application.', ['health']],
   member: ['Stop the agent that is named, and revoke its passport.', ['health']],
   quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],
 };

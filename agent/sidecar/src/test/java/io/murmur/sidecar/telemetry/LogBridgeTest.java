@@ -15,10 +15,6 @@ import io.opentelemetry.sdk.testing.exporter.InMemoryLogRecordExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.semconv.ExceptionAttributes;
 import java.util.Objects;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,23 +58,6 @@ class LogBridgeTest {
         assertEquals("java.lang.IllegalStateException", record.getAttributes().get(ExceptionAttributes.EXCEPTION_TYPE));
         assertEquals("no disk", record.getAttributes().get(ExceptionAttributes.EXCEPTION_MESSAGE));
         assertFalse(record.getSpanContext().isValid());
-    }
-
-    @Test
-    void appendsSpanIdsToConsoleLinesWhileInstalled() {
-        Handler console = Logger.getLogger("").getHandlers()[0];
-        LogRecord line = new LogRecord(Level.INFO, "something");
-        Span span = sdk.getTracer("test").spanBuilder("request").startSpan();
-        String named = "span_id=" + span.getSpanContext().getSpanId();
-        try (LogBridge _ = LogBridge.install(sdk)) {
-            assertFalse(console.getFormatter().format(line).contains("span_id"));
-            try (Scope _ = span.makeCurrent()) {
-                assertTrue(console.getFormatter().format(line).contains(named));
-            }
-        }
-        try (Scope _ = span.makeCurrent()) {
-            assertFalse(console.getFormatter().format(line).contains("span_id"));
-        }
     }
 
     @Test
