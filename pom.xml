@@ -145,6 +145,11 @@
       </dependency>
       <dependency>
         <groupId>io.murmur</groupId>
+        <artifactId>murmur-program</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
         <artifactId>murmur-config</artifactId>
         <version>${project.version}</version>
       </dependency>

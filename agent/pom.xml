@@ -19,6 +19,7 @@
     <module>protocol</module>
     <module>telemetry</module>
     <module>config</module>
+    <module>program</module>
     <module>bls</module>
     <module>ledger</module>
     <module>sidecar</module>

@@ -19,6 +19,7 @@ import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -425,6 +426,11 @@ public final class Agent {
 
     public Settings settings() {
         return settings;
+    }
+
+    /** Returns the hasher of the agent's toolkit, for use on its thread. */
+    public Hasher hasher() {
+        return local.tools().hasher();
     }
 
     public Lifecycle lifecycle() {

@@ -29,6 +29,7 @@ class ArchitecturePageTest {
     private static final List<String> MODULES = List.of(
             "agent/protocol",
             "hierarchical",
+            "agent/program",
             "agent/telemetry",
             "agent/config",
             "agent/bls",

@@ -1,0 +1,80 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.murmur</groupId>
+    <artifactId>murmur</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>murmur-program</artifactId>
+  <name>Murmur :: program</name>
+  <description>The interface for an agent's behaviour, and the driver that runs it in both hosts.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-hierarchical</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>direction</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>Both hosts run programs, so the driver depends on the kernels only.</message>
+                  <excludes>
+                    <exclude>io.murmur:murmur-telemetry</exclude>
+                    <exclude>io.murmur:murmur-sidecar</exclude>
+                    <exclude>io.murmur:murmur-sim</exclude>
+                    <exclude>io.netty:*</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
