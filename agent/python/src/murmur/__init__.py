@@ -1,0 +1,120 @@
+"""A client for the Murmur swarm agent: `Client` blocks, and `AsyncClient` is the same for asyncio."""
+
+from ._async.aggregates import AsyncAggregates
+from ._async.client import AsyncClient
+from ._async.discovery import AsyncMembers, AsyncServices, AsyncTags
+from ._async.entries import AsyncEntries
+from ._async.events import AsyncEvents, AsyncQueries
+from ._async.ledger import AsyncLedger
+from ._async.locks import AsyncLock, AsyncLocks
+from ._async.merging import AsyncCounter, AsyncExtreme, AsyncMap, AsyncSet
+from ._async.pages import AsyncPages
+from ._async.voting import AsyncQuestions
+from ._async.watch import AsyncWatch
+from ._blocking.aggregates import Aggregates
+from ._blocking.client import Client
+from ._blocking.discovery import Members, Services, Tags
+from ._blocking.entries import Entries
+from ._blocking.events import Events, Queries
+from ._blocking.ledger import Ledger
+from ._blocking.locks import Lock, Locks
+from ._blocking.merging import Counter, Extreme, Map, Set
+from ._blocking.pages import Pages
+from ._blocking.voting import Questions
+from ._blocking.watch import Watch
+from .errors import (
+    Conflict,
+    Denied,
+    LockHeld,
+    LockLost,
+    MurmurError,
+    NotFound,
+    OutcomeUnknown,
+    PartialAnswer,
+    TooFewCopies,
+    TransactionRefused,
+    Unavailable,
+)
+from .messages import Event, Gap, Query, QueryResult, Question, Reply
+from .state import Change, Delete, Entry, Field, Holder, LedgerKey, LockState, Put, Snapshot
+from .swarm import Aggregate, Candidate, Chosen, Coverage, Health, Instance, Leader, Member, Nearest, Service, Version
+from .writes import Batch, Fence, Transaction
+
+__all__ = [
+    "Aggregate",
+    "Aggregates",
+    "AsyncAggregates",
+    "AsyncClient",
+    "AsyncCounter",
+    "AsyncEntries",
+    "AsyncEvents",
+    "AsyncExtreme",
+    "AsyncLedger",
+    "AsyncLock",
+    "AsyncLocks",
+    "AsyncMap",
+    "AsyncMembers",
+    "AsyncPages",
+    "AsyncQueries",
+    "AsyncQuestions",
+    "AsyncServices",
+    "AsyncSet",
+    "AsyncTags",
+    "AsyncWatch",
+    "Batch",
+    "Candidate",
+    "Change",
+    "Chosen",
+    "Client",
+    "Conflict",
+    "Counter",
+    "Coverage",
+    "Delete",
+    "Denied",
+    "Entries",
+    "Entry",
+    "Event",
+    "Events",
+    "Extreme",
+    "Fence",
+    "Field",
+    "Gap",
+    "Health",
+    "Holder",
+    "Instance",
+    "Leader",
+    "Ledger",
+    "LedgerKey",
+    "Lock",
+    "LockHeld",
+    "LockLost",
+    "LockState",
+    "Locks",
+    "Map",
+    "Member",
+    "Members",
+    "MurmurError",
+    "Nearest",
+    "NotFound",
+    "OutcomeUnknown",
+    "Pages",
+    "PartialAnswer",
+    "Put",
+    "Queries",
+    "Query",
+    "QueryResult",
+    "Question",
+    "Questions",
+    "Reply",
+    "Service",
+    "Services",
+    "Set",
+    "Snapshot",
+    "Tags",
+    "TooFewCopies",
+    "Transaction",
+    "TransactionRefused",
+    "Unavailable",
+    "Version",
+    "Watch",
+]

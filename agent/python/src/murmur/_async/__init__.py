@@ -1,0 +1,1 @@
+"""The asyncio client, and the source from which tools/generate.py derives the blocking one."""

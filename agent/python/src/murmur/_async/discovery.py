@@ -1,0 +1,115 @@
+"""Members, their tags, and their services."""
+
+from collections.abc import Mapping
+from typing import Literal
+
+from .._wire import Document, Where, conditions, duration, escape, present, query, to_json
+from ..state import Change, Put
+from ..swarm import Instance, Member, Nearest, Service
+from .connection import AsyncConnection
+from .pages import AsyncPages
+from .watch import AsyncCollectionFeed, AsyncFeed, AsyncWatch
+
+
+class AsyncMembers:
+    """The agents of the swarm."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
+
+    def list(
+        self,
+        *,
+        where: Where = None,
+        status: Literal["any", "live", "dead"] = "any",
+        name: str | None = None,
+        group: bool = False,
+        partial: bool = False,
+    ) -> AsyncPages[Member]:
+        """Lists members. In a tree each page asks every group, unless `group` selects only the agent's own."""
+        target = "members" + query(where=conditions(where), status=status, name=name, group=group)
+        return AsyncPages(self._connection, target, "members", Member._read, allow_partial=partial)
+
+    def watch(self) -> AsyncWatch[Change[Member]]:
+        """Watches the agent's group. A member that dies or leaves is a `Put` with that status."""
+        feed = AsyncCollectionFeed("watch?of=members", self.list(group=True), _member_change)
+        return AsyncWatch(self._connection, feed)
+
+
+class AsyncTags:
+    """The tags of this agent. Changes last until it restarts."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
+
+    async def get(self) -> dict[str, str]:
+        return dict((await self._connection.get("tags"))["tags"])
+
+    async def set(self, name: str, value: str) -> None:
+        await self._connection.send("PUT", f"tags/{escape(name)}", "idempotent", value.encode())
+
+    async def remove(self, name: str) -> None:
+        await self._connection.find(f"tags/{escape(name)}", "DELETE")
+
+
+class AsyncServices:
+    """Service discovery. `id` distinguishes several instances of a service at one agent."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
+
+    async def register(
+        self,
+        name: str,
+        port: int,
+        *,
+        id: str | None = None,
+        address: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        ttl: float | None = None,
+        http: str | None = None,
+        tcp: str | None = None,
+        every: float | None = None,
+    ) -> Instance:
+        """Registers or replaces an instance, with at most one health check.
+
+        It is healthy for `ttl` seconds after each `heartbeat`, or while the URL `http` or the address `tcp` responds.
+        """
+        check = present(ttl=duration(ttl), http=http, tcp=tcp, every=duration(every))
+        body = to_json(port=port, id=id, address=address, tags=dict(tags or {}), check=check or None)
+        return Instance._read(await self._connection.call("PUT", f"services/{escape(name)}", "idempotent", body))
+
+    async def heartbeat(self, name: str, *, id: str | None = None) -> None:
+        await self._connection.send("POST", f"services/{escape(name)}/beat" + query(id=id), "idempotent")
+
+    async def deregister(self, name: str, *, id: str | None = None) -> None:
+        await self._connection.find(f"services/{escape(name)}" + query(id=id), "DELETE")
+
+    def list(self, *, partial: bool = False) -> AsyncPages[Service]:
+        return AsyncPages(self._connection, "services", "services", _service, allow_partial=partial)
+
+    def instances(
+        self, name: str, *, where: Where = None, healthy: bool = True, partial: bool = False
+    ) -> AsyncPages[Instance]:
+        """Lists all instances; with `healthy=False` also those that fail their check."""
+        target = f"services/{escape(name)}" + _selection(where, healthy, None)
+        return AsyncPages(self._connection, target, "instances", Instance._read, allow_partial=partial)
+
+    async def nearest(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> Nearest:
+        return Nearest._read(await self._connection.get(f"services/{escape(name)}" + _selection(where, healthy, most)))
+
+    def watch(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> AsyncWatch[Nearest]:
+        target = f"services/{escape(name)}/watch" + _selection(where, healthy, most)
+        return AsyncWatch(self._connection, AsyncFeed(target, "service", Nearest._read))
+
+
+def _selection(where: Where, healthy: bool, most: int | None) -> str:
+    return query(where=conditions(where), health="good" if healthy else "any", most=most)
+
+
+def _service(document: Document) -> Service:
+    return Service(document["name"], document["healthy"], document["instances"])
+
+
+def _member_change(document: Document) -> Change[Member]:
+    return Put(Member._read(document["member"]))

@@ -1,0 +1,105 @@
+"""Entries, replicated by gossip."""
+
+from collections.abc import Sequence
+from typing import Literal
+
+from .._wire import Document, Value, duration, escape, extend, present, query, read_document, to_bytes, to_json
+from ..errors import Conflict, NotFound
+from ..state import Change, Delete, Entry, Put
+from ..writes import Batch
+from .connection import AsyncConnection, Headers
+from .pages import AsyncPages
+from .watch import AsyncCollectionFeed, AsyncWatch
+
+
+class AsyncEntries:
+    """Keys that every agent can read and write locally. The last writer wins, and conditions hold only at one agent."""
+
+    def __init__(self, connection: AsyncConnection, scope: str | None = None, writers: str | None = None) -> None:
+        self._connection = connection
+        self._space = present(scope=scope, writers=writers)
+        self._query = query(scope=scope, writers=writers)
+        self._key_field = "name" if writers else "key"
+
+    def scoped(
+        self, scope: Literal["swarm", "group", "agent"] = "swarm", *, writers: str | Sequence[str] = ()
+    ) -> "AsyncEntries":
+        """Returns the entries of another scope, or those that only `writers` may write: names, ids or `self`."""
+        names = writers if isinstance(writers, str) else ",".join(writers)
+        return AsyncEntries(self._connection, scope, names or None)
+
+    async def get(self, key: str) -> Entry | None:
+        target = self._target(key)
+        while document := await self._connection.find(target):
+            if document["kind"] == "inline":
+                return self._read(document)
+            try:
+                headers = [(b"Accept", b"application/octet-stream"), *_condition(document["version"])]
+                return self._read(document, await self._connection.send("GET", target, "none", headers=headers))
+            except (Conflict, NotFound):
+                continue  # the large value was replaced between the two requests
+        return None
+
+    async def put(
+        self,
+        key: str,
+        value: Value,
+        *,
+        ttl: float | None = None,
+        ephemeral: bool = False,
+        if_version: str | None = None,
+        if_absent: bool = False,
+        copies: int | None = None,
+    ) -> Entry:
+        """Writes an entry, which expires after `ttl` seconds or, if `ephemeral`, when the agent dies or leaves.
+
+        It returns once `copies` agents have the entry. A condition that does not hold raises `Conflict`.
+        """
+        content = to_bytes(value)
+        target = extend(self._target(key), ttl=duration(ttl), lifetime="owner" if ephemeral else None, copies=copies)
+        headers = _condition(if_version, if_absent)
+        body = await self._connection.send("PUT", target, "once", content, headers=headers)
+        return self._read(read_document(body), content)
+
+    async def delete(self, key: str, *, if_version: str | None = None, copies: int | None = None) -> bool:
+        """Returns whether the entry existed."""
+        target = extend(self._target(key), copies=copies)
+        return await self._connection.find(target, "DELETE", _condition(if_version)) is not None
+
+    async def delete_all(self, prefix: str) -> int:
+        """Returns the number of entries that it deleted."""
+        target = extend("entries" + self._query, prefix=prefix)
+        deleted, more = 0, True
+        while more:
+            document = await self._connection.call("DELETE", target, "once")
+            deleted, more = deleted + document["deleted"], document["more"]
+        return deleted
+
+    async def commit(self, batch: Batch) -> Sequence[Entry]:
+        """Applies all changes or none, and returns an entry for each. That of a deletion is empty."""
+        body = to_json(changes=[change | self._space for change in batch._changes])
+        written = await self._connection.call("POST", "entries", "once", body)
+        return [self._read(entry, value) for entry, value in zip(written["entries"], batch._values(), strict=True)]
+
+    def list(self, prefix: str = "") -> AsyncPages[Entry]:
+        target = extend("entries" + self._query, prefix=prefix or None)
+        return AsyncPages(self._connection, target, "entries", self._read)
+
+    def watch(self, prefix: str = "") -> AsyncWatch[Change[Entry]]:
+        target = extend("watch" + self._query, prefix=prefix or None)
+        return AsyncWatch(self._connection, AsyncCollectionFeed(target, self.list(prefix), self._change))
+
+    def _target(self, key: str) -> str:
+        return f"entries/{escape(key)}{self._query}"
+
+    def _read(self, document: Document, content: bytes | None = None) -> Entry:
+        return Entry._read(document, self._key_field, content)
+
+    def _change(self, document: Document) -> Change[Entry]:
+        entry = self._read(document["entry"])
+        return Delete(entry.key) if document["change"] == "delete" else Put(entry)
+
+
+def _condition(version: str | None, absent: bool = False) -> Headers:
+    headers = [] if version is None else [(b"If-Match", f'"{version}"'.encode())]
+    return [*headers, (b"If-None-Match", b"*")] if absent else headers

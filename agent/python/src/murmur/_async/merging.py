@@ -1,0 +1,113 @@
+"""Values that merge: any agent may change them, also during a partition, and all agents converge."""
+
+import secrets
+from operator import itemgetter
+
+from .._wire import Document, Value, escape, to_bytes, to_json
+from ..state import Change, Delete, Field, Put
+from .connection import AsyncConnection
+from .pages import AsyncPages
+from .watch import AsyncCollectionFeed, AsyncFeed, AsyncWatch
+
+
+class AsyncCounter:
+    """The sum of all agents' additions."""
+
+    def __init__(self, connection: AsyncConnection, name: str) -> None:
+        self._connection = connection
+        self._target = f"counters/{escape(name)}"
+
+    async def add(self, amount: int = 1, *, id: str | None = None) -> int:
+        """Returns the new value at this agent, which counts additions with the same `id` once."""
+        body = to_json(amount=amount, id=secrets.token_urlsafe(12) if id is None else id)
+        return _number(await self._connection.call("POST", self._target, "idempotent", body))
+
+    async def get(self) -> int:
+        return _number(await self._connection.get(self._target))
+
+    def watch(self) -> AsyncWatch[int]:
+        return AsyncWatch(self._connection, AsyncFeed(self._target + "/watch", "value", _number))
+
+
+class AsyncExtreme:
+    """A maximum or a minimum: the highest or lowest number that any agent has offered."""
+
+    def __init__(self, connection: AsyncConnection, kind: str, name: str) -> None:
+        self._connection = connection
+        self._target = f"{kind}/{escape(name)}"
+
+    async def offer(self, value: int) -> int:
+        """Returns the extreme at this agent, including the offer."""
+        return _number(await self._connection.call("POST", self._target, "idempotent", to_json(value=value)))
+
+    async def get(self) -> int | None:
+        document = await self._connection.find(self._target)
+        return None if document is None else _number(document)
+
+    def watch(self) -> AsyncWatch[int]:
+        return AsyncWatch(self._connection, AsyncFeed(self._target + "/watch", "value", _number))
+
+
+class AsyncSet:
+    """A set of strings. An addition survives a concurrent removal."""
+
+    def __init__(self, connection: AsyncConnection, name: str) -> None:
+        self._connection = connection
+        self._target = f"sets/{escape(name)}"
+
+    async def add(self, element: str) -> None:
+        await self._connection.send("PUT", self._element(element), "once")
+
+    async def remove(self, element: str) -> None:
+        await self._connection.find(self._element(element), "DELETE")
+
+    async def contains(self, element: str) -> bool:
+        return await self._connection.find(self._element(element)) is not None
+
+    def list(self) -> AsyncPages[str]:
+        return AsyncPages(self._connection, self._target, "elements", itemgetter("element"))
+
+    def watch(self) -> AsyncWatch[Change[str]]:
+        return AsyncWatch(self._connection, AsyncCollectionFeed(self._target + "/watch", self.list(), _element_change))
+
+    def _element(self, element: str) -> str:
+        return f"{self._target}/elements/{escape(element)}"
+
+
+class AsyncMap:
+    """A map from strings to values. A write survives a concurrent removal."""
+
+    def __init__(self, connection: AsyncConnection, name: str) -> None:
+        self._connection = connection
+        self._target = f"maps/{escape(name)}"
+
+    async def put(self, key: str, value: Value) -> None:
+        await self._connection.send("PUT", self._field(key), "once", to_bytes(value))
+
+    async def remove(self, key: str) -> None:
+        await self._connection.find(self._field(key), "DELETE")
+
+    async def get(self, key: str) -> Field | None:
+        document = await self._connection.find(self._field(key))
+        return None if document is None else Field._read(document)
+
+    def list(self) -> AsyncPages[Field]:
+        return AsyncPages(self._connection, self._target, "fields", Field._read)
+
+    def watch(self) -> AsyncWatch[Change[Field]]:
+        return AsyncWatch(self._connection, AsyncCollectionFeed(self._target + "/watch", self.list(), _field_change))
+
+    def _field(self, key: str) -> str:
+        return f"{self._target}/fields/{escape(key)}"
+
+
+def _number(document: Document) -> int:
+    return int(document["value"])
+
+
+def _element_change(document: Document) -> Change[str]:
+    return Put(document["element"]) if document["change"] == "add" else Delete(document["element"])
+
+
+def _field_change(document: Document) -> Change[Field]:
+    return Put(Field._read(document["current"])) if document["change"] == "put" else Delete(document["field"])

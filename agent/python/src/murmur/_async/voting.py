@@ -1,0 +1,129 @@
+"""Questions that the voters decide."""
+
+from collections.abc import Sequence
+
+from .._clock import Deadline, backoff
+from .._wire import ServerEvent, duration, escape, read_document, to_json
+from ..errors import Conflict, NotFound
+from ..messages import Question
+from .connection import AsyncConnection
+from .runtime import sleep
+from .watch import AsyncFeed, AsyncWatch
+
+# More than the results that an agent retains.
+_REMEMBERED_RESULTS = 4096
+
+
+class AsyncQuestions:
+    """Byzantine fault tolerant votes. Every agent receives the same result.
+
+    A question takes a moment to reach other agents, so `answer` and `result` retry an unknown id until the timeout.
+    """
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
+
+    async def ask(self, text: str, choices: Sequence[str] | None = None, *, until: float = 600) -> Question:
+        """Opens a question for `until` seconds. The default choices are `accept`, `reject` and `abstain`."""
+        body = to_json(text=text, choices=choices and [*choices], until=duration(until))
+        return Question._read(await self._connection.call("POST", "questions", "once", body))
+
+    async def answer(self, id: str, choice: str) -> Question:
+        """Casts the agent's vote, which is final. Repeating it is harmless, and another choice raises `Conflict`.
+
+        A vote may come too late, as a quorum is enough. The returned question is then closed, and has no `answer`.
+        """
+        body = to_json(choice=choice)
+        try:
+            return await self._once_known("PUT", f"questions/{escape(id)}/answer", body)
+        except Conflict as error:
+            question = await self.get(id) if error.kind in ("answered", "closed") else None
+            if question is None or question.answer not in (choice, None):
+                raise
+            return question
+
+    async def get(self, id: str) -> Question | None:
+        document = await self._connection.find(f"questions/{escape(id)}")
+        return None if document is None else Question._read(document)
+
+    async def result(self, id: str, timeout: float | None = None) -> Question:
+        """Waits until the question is closed. Raises `TimeoutError` if it is still open after `timeout` seconds."""
+        wait = Deadline(timeout)
+        while (question := await self._once_known("GET", f"questions/{escape(id)}", wait=wait)).is_open:
+            if wait.passed:
+                raise TimeoutError(f"the question {id} is still open after {timeout} s")
+        return question
+
+    async def cancel(self, id: str) -> Question:
+        """Proposes to cancel a question that this agent asked. The voters may still decide it."""
+        return Question._read(await self._connection.call("DELETE", f"questions/{escape(id)}", "once"))
+
+    async def certificate(self, id: str) -> str:
+        """Returns the proof of a result, as the text of a file for `murmur verify`."""
+        return str((await self._connection.get(f"decisions/{escape(id)}/certificate"))["certificate"])
+
+    async def list(self) -> Sequence[Question]:
+        """Returns the open questions, and then the most recent results."""
+        return [Question._read(question) for question in (await self._connection.get("questions"))["questions"]]
+
+    def watch(self) -> AsyncWatch[Question]:
+        """Delivers the open questions, and then each new question and each result. Open ones repeat on a reconnect."""
+        return AsyncWatch(self._connection, _AsyncQuestionFeed(self))
+
+    async def _once_known(self, method: str, target: str, body: bytes = b"", wait: Deadline | None = None) -> Question:
+        arrival, pauses = Deadline(self._connection.timeout), backoff()
+        while True:
+            try:
+                response = await self._connection.send(
+                    method, target, "idempotent" if body else "none", body, wait=wait
+                )
+                return Question._read(read_document(response))
+            except NotFound as error:
+                if error.kind != "not-found" or arrival.passed or (wait and wait.passed):
+                    raise
+            await sleep(next(pauses))
+
+
+class _AsyncQuestionFeed(AsyncFeed[Question]):
+    """A new stream names only open questions, so this fetches the results that came while it was disconnected."""
+
+    def __init__(self, questions: AsyncQuestions) -> None:
+        super().__init__("questions-watch", "question", Question._read, sends_ready=True)
+        self._questions = questions
+        self._results: dict[str, None] = {}
+        self._open: set[str] = set()
+        self._unconfirmed: set[str] = set()
+        self._prepared = False
+
+    async def prepare(self) -> Sequence[Question]:
+        if not self._prepared:
+            self._results = {question.id: None for question in await self._questions.list() if not question.is_open}
+            self._prepared = True
+        self._unconfirmed = set(self._open)
+        return ()
+
+    async def handle(self, event: ServerEvent) -> Sequence[Question]:
+        questions = await self._missed() if event.name == "ready" else await super().handle(event)
+        return [question for question in questions if self._is_news(question)]
+
+    async def _missed(self) -> Sequence[Question]:
+        results = {question.id: question for question in await self._questions.list() if not question.is_open}
+        for id in self._unconfirmed - results.keys():
+            if question := await self._questions.get(id):
+                results[id] = question
+            else:
+                self._open.discard(id)
+        return [*results.values()]
+
+    def _is_news(self, question: Question) -> bool:
+        self._unconfirmed.discard(question.id)
+        if question.id in self._results:
+            return False
+        if question.is_open:
+            self._open.add(question.id)
+        else:
+            self._open.discard(question.id)
+            self._results[question.id] = None
+            if len(self._results) > _REMEMBERED_RESULTS:
+                del self._results[next(iter(self._results))]
+        return True

@@ -1,0 +1,177 @@
+# Generated from _async/connection.py by tools/generate.py. Do not edit.
+"""Requests to one agent, and their retries."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Literal, TypeAlias
+
+import httpx
+
+from .._clock import Deadline, backoff
+from .._endpoint import Endpoint, is_untrusted
+from .._wire import Document, duration, extend, read_document, read_problem
+from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
+from .runtime import Semaphore, sleep
+
+Effect: TypeAlias = Literal["none", "idempotent", "once"]
+"""What a request changes, and so whether it may be repeated after a lost response.
+
+`none` also covers changes that expire unused, such as a session. A plain write is `once`: repeating it could undo
+what another client wrote in between.
+"""
+
+Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
+
+_CONCURRENT_REQUESTS = 32
+# An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.
+_WATCH_IDLE_SECONDS = 45.0
+
+
+class Connection:
+    """Uses httpx's transports without its client, and so without cookies, redirects or proxies.
+
+    Each transport has one connection. A stack of them costs the same at any size, whereas httpx's own pool polls every
+    connection on every request.
+    """
+
+    def __init__(self, endpoint: Endpoint, timeout: float) -> None:
+        self.endpoint = endpoint
+        self.timeout = timeout
+        self.cleanups: set[Callable[[], None]] = set()
+        self._idle: list[httpx.HTTPTransport] = []
+        self._slots = Semaphore(_CONCURRENT_REQUESTS)
+        self._closed = False
+
+    def get(self, target: str) -> Document:
+        return read_document(self.send("GET", target, "none"))
+
+    def find(self, target: str, method: str = "GET", headers: Headers = ()) -> Document | None:
+        """Reads or deletes something, and returns `None` if it does not exist."""
+        try:
+            effect: Effect = "none" if method == "GET" else "once"
+            return read_document(self.send(method, target, effect, headers=headers))
+        except NotFound as error:
+            if error.kind != "not-found":
+                raise
+            return None
+
+    def call(self, method: str, target: str, effect: Effect, body: bytes = b"") -> Document:
+        return read_document(self.send(method, target, effect, body))
+
+    def send(
+        self,
+        method: str,
+        target: str,
+        effect: Effect,
+        body: bytes = b"",
+        *,
+        headers: Headers = (),
+        timeout: float | None = None,
+        wait: Deadline | None = None,
+    ) -> bytes:
+        """Returns the response's body. Retries what is safe, until `timeout` after the first failure.
+
+        A request with its own `timeout`, or that the agent holds until `wait`, takes no slot: a heartbeat must not
+        queue behind other requests, nor they behind a long poll.
+        """
+        limit = self.timeout if timeout is None else timeout
+        retries: tuple[Deadline, Callable[[], float]] | None = None
+        maybe_applied = False
+        while True:
+            try:
+                if wait is not None:
+                    seconds = wait.left(600)
+                    poll = extend(target, wait=duration(seconds))
+                    return self.attempt(method, poll, body, headers, limit + seconds)
+                if timeout is not None:
+                    return self.attempt(method, target, body, headers, limit)
+                with self._slots:
+                    return self.attempt(method, target, body, headers, limit)
+            except (Unavailable, OutcomeUnknown) as error:
+                maybe_applied |= isinstance(error, OutcomeUnknown) and effect != "none"
+                retries = retries or (Deadline(limit), backoff().__next__)
+                deadline, pause = retries
+                final = error.kind in ("timeout", "internal", "not-saved") or (maybe_applied and effect == "once")
+                if final or deadline.passed:
+                    if maybe_applied:
+                        message = f"{method} /v1/{target} may have been applied: {error}"
+                        raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
+                    raise Unavailable(str(error), error.kind, error.status) from error.__cause__
+            sleep(deadline.left(pause()))
+
+    def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
+        """Sends a request once."""
+        request = self._request(method, target, body, headers, timeout, timeout)
+        try:
+            transport = self._idle.pop()
+        except IndexError:
+            transport = httpx.HTTPTransport(**self.endpoint.transport_options)
+        reusable = False
+        try:
+            response = transport.handle_request(request)
+            content = response.read()
+            reusable = not self._closed and len(self._idle) < 2 * _CONCURRENT_REQUESTS
+        except httpx.TransportError as error:
+            raise self._failure(error) from error
+        finally:
+            if reusable:
+                self._idle.append(transport)
+            else:
+                transport.close()
+        # An agent that is not ready still describes its health.
+        if response.status_code < 300 or (response.status_code == 503 and target == "health"):
+            return content
+        raise read_problem(response.status_code, content)
+
+    @contextmanager
+    def stream(self, target: str) -> Iterator[httpx.Response]:
+        """Opens a stream of server-sent events, on a connection of its own."""
+        request = self._request("GET", target, b"", (), self.timeout, max(self.timeout, _WATCH_IDLE_SECONDS))
+        try:
+            with httpx.HTTPTransport(**self.endpoint.transport_options) as transport:
+                response = transport.handle_request(request)
+                if response.status_code != 200:
+                    raise read_problem(response.status_code, response.read())
+                yield response
+        except httpx.TransportError as error:
+            raise self._failure(error) from error
+
+    def close(self) -> None:
+        for cleanup in list(self.cleanups):
+            cleanup()
+        self._closed = True
+        idle, self._idle = self._idle, []
+        for transport in idle:
+            transport.close()
+
+    def _request(
+        self, method: str, target: str, body: bytes, headers: Headers, timeout: float, read_timeout: float
+    ) -> httpx.Request:
+        if self._closed:
+            raise MurmurError("the client is closed", "client-closed")
+        endpoint = self.endpoint
+        length = () if method == "GET" else ((b"Content-Length", b"%d" % len(body)),)
+        return httpx.Request(
+            method,
+            endpoint.url,
+            headers=[*endpoint.headers, *length, *headers],
+            stream=httpx.ByteStream(body),
+            extensions={
+                # A raw target is neither parsed nor normalised, so the key ".." arrives as it is.
+                "target": (endpoint.prefix + target).encode(),
+                "timeout": {"connect": timeout, "write": timeout, "read": read_timeout},
+            },
+        )
+
+    def _failure(self, error: httpx.TransportError) -> MurmurError:
+        api = self.endpoint.api
+        reason = str(error) or type(error).__name__
+        if is_untrusted(error):
+            return MurmurError(f"the certificate of {api} is not trusted; set ca or MURMUR_CA: {reason}", "tls")
+        if isinstance(error, httpx.LocalProtocolError):
+            return MurmurError(f"the request is not valid HTTP: {reason}", "bad-request")
+        if isinstance(error, httpx.ConnectError | httpx.ConnectTimeout):
+            return Unavailable(f"cannot connect to an agent at {api}: {reason}", "unreachable")
+        if isinstance(error, httpx.TimeoutException):
+            return OutcomeUnknown(f"the agent at {api} did not respond in time", "timeout")
+        return OutcomeUnknown(f"the connection to the agent at {api} was lost: {reason}", "disconnected")

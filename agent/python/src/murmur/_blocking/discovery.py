@@ -1,0 +1,116 @@
+# Generated from _async/discovery.py by tools/generate.py. Do not edit.
+"""Members, their tags, and their services."""
+
+from collections.abc import Mapping
+from typing import Literal
+
+from .._wire import Document, Where, conditions, duration, escape, present, query, to_json
+from ..state import Change, Put
+from ..swarm import Instance, Member, Nearest, Service
+from .connection import Connection
+from .pages import Pages
+from .watch import CollectionFeed, Feed, Watch
+
+
+class Members:
+    """The agents of the swarm."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def list(
+        self,
+        *,
+        where: Where = None,
+        status: Literal["any", "live", "dead"] = "any",
+        name: str | None = None,
+        group: bool = False,
+        partial: bool = False,
+    ) -> Pages[Member]:
+        """Lists members. In a tree each page asks every group, unless `group` selects only the agent's own."""
+        target = "members" + query(where=conditions(where), status=status, name=name, group=group)
+        return Pages(self._connection, target, "members", Member._read, allow_partial=partial)
+
+    def watch(self) -> Watch[Change[Member]]:
+        """Watches the agent's group. A member that dies or leaves is a `Put` with that status."""
+        feed = CollectionFeed("watch?of=members", self.list(group=True), _member_change)
+        return Watch(self._connection, feed)
+
+
+class Tags:
+    """The tags of this agent. Changes last until it restarts."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def get(self) -> dict[str, str]:
+        return dict((self._connection.get("tags"))["tags"])
+
+    def set(self, name: str, value: str) -> None:
+        self._connection.send("PUT", f"tags/{escape(name)}", "idempotent", value.encode())
+
+    def remove(self, name: str) -> None:
+        self._connection.find(f"tags/{escape(name)}", "DELETE")
+
+
+class Services:
+    """Service discovery. `id` distinguishes several instances of a service at one agent."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def register(
+        self,
+        name: str,
+        port: int,
+        *,
+        id: str | None = None,
+        address: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        ttl: float | None = None,
+        http: str | None = None,
+        tcp: str | None = None,
+        every: float | None = None,
+    ) -> Instance:
+        """Registers or replaces an instance, with at most one health check.
+
+        It is healthy for `ttl` seconds after each `heartbeat`, or while the URL `http` or the address `tcp` responds.
+        """
+        check = present(ttl=duration(ttl), http=http, tcp=tcp, every=duration(every))
+        body = to_json(port=port, id=id, address=address, tags=dict(tags or {}), check=check or None)
+        return Instance._read(self._connection.call("PUT", f"services/{escape(name)}", "idempotent", body))
+
+    def heartbeat(self, name: str, *, id: str | None = None) -> None:
+        self._connection.send("POST", f"services/{escape(name)}/beat" + query(id=id), "idempotent")
+
+    def deregister(self, name: str, *, id: str | None = None) -> None:
+        self._connection.find(f"services/{escape(name)}" + query(id=id), "DELETE")
+
+    def list(self, *, partial: bool = False) -> Pages[Service]:
+        return Pages(self._connection, "services", "services", _service, allow_partial=partial)
+
+    def instances(
+        self, name: str, *, where: Where = None, healthy: bool = True, partial: bool = False
+    ) -> Pages[Instance]:
+        """Lists all instances; with `healthy=False` also those that fail their check."""
+        target = f"services/{escape(name)}" + _selection(where, healthy, None)
+        return Pages(self._connection, target, "instances", Instance._read, allow_partial=partial)
+
+    def nearest(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> Nearest:
+        return Nearest._read(self._connection.get(f"services/{escape(name)}" + _selection(where, healthy, most)))
+
+    def watch(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> Watch[Nearest]:
+        target = f"services/{escape(name)}/watch" + _selection(where, healthy, most)
+        return Watch(self._connection, Feed(target, "service", Nearest._read))
+
+
+def _selection(where: Where, healthy: bool, most: int | None) -> str:
+    return query(where=conditions(where), health="good" if healthy else "any", most=most)
+
+
+def _service(document: Document) -> Service:
+    return Service(document["name"], document["healthy"], document["instances"])
+
+
+def _member_change(document: Document) -> Change[Member]:
+    return Put(Member._read(document["member"]))

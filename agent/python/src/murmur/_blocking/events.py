@@ -1,0 +1,83 @@
+# Generated from _async/events.py by tools/generate.py. Do not edit.
+"""Events and queries."""
+
+import logging
+from collections.abc import Callable, Sequence
+
+from .._wire import ServerEvent, Value, Where, conditions, duration, escape, extend, query, read_document, to_bytes
+from ..errors import MurmurError
+from ..messages import Event, Gap, Query, QueryResult
+from .connection import Connection
+from .watch import Feed, Watch
+
+_log = logging.getLogger("murmur")
+
+
+class Events:
+    """Broadcasts of up to 512 bytes to the agents that are running."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def send(self, name: str, payload: Value = b"", *, where: Where = None, zone: str | None = None) -> Event:
+        target = f"events/{escape(name)}" + query(where=conditions(where), zone=zone)
+        return Event._read(self._connection.call("POST", target, "once", to_bytes(payload)))
+
+    def watch(self, name: str | None = None) -> Watch[Event | Gap]:
+        return Watch(self._connection, _EventFeed("events" + query(name=name)))
+
+
+class _EventFeed(Feed[Event | Gap]):
+    def __init__(self, target: str) -> None:
+        super().__init__(target, "event", Event._read, sends_ready=True)
+        self._start = target
+
+    def handle(self, event: ServerEvent) -> Sequence[Event | Gap]:
+        # The `ready` of a resumed stream must not move the position: a `reset` may follow it, and get lost.
+        if event.name != "ready" or self.target == self._start:
+            self.target = extend(self._start, since=event.id)
+        return [Gap(event.data["reason"])] if event.name == "reset" else super().handle(event)
+
+
+class Queries:
+    """Broadcasts that collect a response from each agent."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def ask(
+        self, name: str, payload: Value = b"", *, within: float = 2, where: Where = None, zone: str | None = None
+    ) -> QueryResult:
+        """Returns once all agents have responded, or after `within` seconds."""
+        target = f"queries/{escape(name)}" + query(within=duration(within), where=conditions(where), zone=zone)
+        timeout = self._connection.timeout + within
+        response = self._connection.send("POST", target, "once", to_bytes(payload), timeout=timeout)
+        return QueryResult._read(read_document(response))
+
+    def listen(self, name: str) -> Watch[Query]:
+        """Receives the queries with this name. Several programs at one agent take turns."""
+        feed = Feed(f"queries/{escape(name)}", "query", Query._read, sends_ready=True)
+        return Watch(self._connection, feed)
+
+    def respond(self, query: Query, value: Value) -> bool:
+        """Responds with up to 512 bytes. Returns false if the query has expired."""
+        try:
+            self._connection.send("POST", f"query-responses/{escape(query.id)}", "idempotent", to_bytes(value))
+        except MurmurError as error:
+            if error.kind not in ("answered", "query-expired"):
+                raise
+            return error.kind == "answered"
+        return True
+
+    def serve(self, name: str, handler: Callable[[Query], Value | None]) -> None:
+        """Responds to one query at a time, until the client is closed.
+
+        A query gets no response if the handler returns `None` or fails. Failures are logged.
+        """
+        with self.listen(name) as queries:
+            for received in queries:
+                try:
+                    if (value := handler(received)) is not None:
+                        self.respond(received, value)
+                except Exception:
+                    _log.exception("could not respond to the query %r", name)

@@ -1,0 +1,36 @@
+"""Concurrency on threads. `_async.runtime` has the same names on asyncio."""
+
+import contextlib
+import socket
+import threading
+from collections.abc import Callable
+from threading import Semaphore
+from time import sleep
+
+import httpx
+
+__all__ = ["Background", "Flag", "Semaphore", "finish", "interrupt", "sleep"]
+
+
+class Flag(threading.Event):
+    def wait_for(self, seconds: float) -> bool:
+        return self.wait(seconds)
+
+
+class Background:
+    def __init__(self, name: str, work: Callable[[], None]) -> None:
+        threading.Thread(target=work, name=name, daemon=True).start()
+
+    def stop(self) -> None:
+        """Does nothing, because a thread cannot be cancelled. It ends when it sees its owner's flag."""
+
+
+def finish(cleanup: Callable[[], None]) -> None:
+    cleanup()
+
+
+def interrupt(response: httpx.Response) -> None:
+    """Ends another thread's read of the response, which closing the socket would not do."""
+    with contextlib.suppress(OSError):
+        # SSLSocket.shutdown would take the TLS state away from the reader.
+        socket.socket.shutdown(response.extensions["network_stream"].get_extra_info("socket"), socket.SHUT_RDWR)

@@ -1,0 +1,210 @@
+# Generated from _async/watch.py by tools/generate.py. Do not edit.
+"""Watches: streams of server-sent events that reconnect and resume."""
+
+import logging
+from collections import deque
+from collections.abc import Callable, Sequence
+from typing import Generic, Self, TypeVar
+
+import httpx
+
+from .._clock import Deadline, backoff
+from .._wire import Document, EventParser, ServerEvent, extend
+from ..errors import MurmurError, OutcomeUnknown, Unavailable
+from ..state import Change, Snapshot
+from .connection import Connection
+from .pages import Pages
+from .runtime import Background, Flag, finish, interrupt
+
+T = TypeVar("T")
+
+_log = logging.getLogger("murmur")
+_BUFFERED_ITEMS = 256
+
+
+class Feed(Generic[T]):
+    """Turns the events of a stream into items. This base has one item for each event with a given name."""
+
+    def __init__(self, target: str, event: str, read: Callable[[Document], T], *, sends_ready: bool = False) -> None:
+        self.target = target
+        self.sends_ready = sends_ready
+        self._event = event
+        self._read = read
+
+    def prepare(self) -> Sequence[T]:
+        """Runs before each connection."""
+        return ()
+
+    def handle(self, event: ServerEvent) -> Sequence[T]:
+        return [self._read(event.data)] if event.name == self._event else ()
+
+    def recover(self, error: MurmurError) -> bool:
+        """Returns whether to reconnect after the error."""
+        return isinstance(error, Unavailable | OutcomeUnknown)
+
+    def disconnected(self) -> Sequence[T]:
+        return ()
+
+
+class CollectionFeed(Feed[Change[T]]):
+    """Lists a collection once its stream has started, and again whenever the stream cannot resume."""
+
+    def __init__(self, target: str, pages: Pages[T], read: Callable[[Document], Change[T]]) -> None:
+        super().__init__(target, "change", read, sends_ready=True)
+        self._start = target
+        self._pages = pages
+
+    def handle(self, event: ServerEvent) -> Sequence[Change[T]]:
+        # The `ready` of a resumed stream must not move the position: a `reset` may follow it, and get lost.
+        if event.name == "ready" and self.target != self._start:
+            return ()
+        if event.name in ("ready", "reset"):
+            self.target = self._start
+            changes: Sequence[Change[T]] = [Snapshot(self._pages.all())]
+        else:
+            changes = super().handle(event)
+        self.target = extend(self._start, since=event.id)
+        return changes
+
+
+class Watch(Generic[T]):
+    """A stream of changes. Entering it as a context manager subscribes, so no later change is missed.
+
+    It reconnects for as long as it is open, and raises only errors that a retry cannot fix. An iteration ends when the
+    watch or its client is closed. There may be one reader at a time.
+    """
+
+    def __init__(self, connection: Connection, feed: Feed[T]) -> None:
+        self._connection = connection
+        self._feed = feed
+        self._items: deque[T] = deque()
+        self._failure: Exception | None = None
+        self._response: httpx.Response | None = None
+        self._reader: Background | None = None
+        self._started, self._closed, self._readable, self._writable = Flag(), Flag(), Flag(), Flag()
+
+    @property
+    def connected(self) -> bool:
+        """Whether the stream is open. While it is not, the last item may be out of date."""
+        return self._response is not None
+
+    def __enter__(self) -> Self:
+        if self._reader is not None:
+            raise RuntimeError("a watch can be opened only once")
+        self._connection.cleanups.add(self.close)
+        self._reader = Background("murmur-watch", self._run)
+        try:
+            self._started.wait()
+            if self._failure:
+                raise self._failure
+        except BaseException:
+            self.close()
+            raise
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __next__(self) -> T:
+        if not self._wait(None):
+            raise StopIteration
+        return self._take()
+
+    def next(self, timeout: float | None = None) -> T:
+        """Returns the next item. After a `TimeoutError` the watch stays open, and has lost nothing."""
+        if not self._wait(timeout):
+            raise MurmurError("the watch is closed", "watch-closed")
+        return self._take()
+
+    def close(self) -> None:
+        self._connection.cleanups.discard(self.close)
+        for flag in (self._closed, self._started, self._readable, self._writable):
+            flag.set()
+        if response := self._response:
+            interrupt(response)
+        if self._reader:
+            finish(self._reader.stop)
+
+    def _wait(self, timeout: float | None) -> bool:
+        if self._reader is None:
+            raise RuntimeError("enter the watch as a context manager before you read it")
+        deadline = Deadline(timeout)
+        while True:
+            self._readable.clear()
+            failure = self._failure
+            if self._closed.is_set():
+                return False
+            if self._items:
+                return True
+            if failure:
+                raise failure
+            if deadline.passed:
+                raise TimeoutError(f"the watch delivered nothing within {timeout} s")
+            self._readable.wait_for(deadline.left(3600))
+
+    def _take(self) -> T:
+        item = self._items.popleft()
+        self._writable.set()
+        return item
+
+    def _run(self) -> None:
+        try:
+            self._reconnect()
+        except Exception as error:
+            self._failure = error
+            self._started.set()
+            self._readable.set()
+
+    def _reconnect(self) -> None:
+        opening = Deadline(self._connection.timeout)
+        pauses = backoff()
+        while not self._closed.is_set():
+            stable = Deadline(5)
+            try:
+                self._follow()
+            except MurmurError as error:
+                if not self._feed.recover(error) or (opening.passed and not self._started.is_set()):
+                    if isinstance(error, OutcomeUnknown):
+                        raise Unavailable(str(error), error.kind, error.status) from error.__cause__
+                    raise
+                _log.debug("reconnecting the watch of %s: %s", self._feed.target, error)
+            self._deliver(self._feed.disconnected())
+            if stable.passed:
+                pauses = backoff()
+            self._closed.wait_for(next(pauses))
+
+    def _follow(self) -> None:
+        self._deliver(self._feed.prepare())
+        with self._connection.stream(self._feed.target) as response:
+            self._response = response
+            try:
+                if not self._closed.is_set():
+                    self._read(response)
+            finally:
+                self._response = None
+        raise Unavailable("the agent ended the watch", "disconnected")
+
+    def _read(self, response: httpx.Response) -> None:
+        if not self._feed.sends_ready:
+            self._started.set()
+        parser = EventParser()
+        for chunk in response.iter_raw():
+            for event in parser.feed(chunk):
+                self._deliver(self._feed.handle(event))
+                self._started.set()
+                self._wait_for_room()
+
+    def _deliver(self, items: Sequence[T]) -> None:
+        self._items.extend(items)
+        self._readable.set()
+
+    def _wait_for_room(self) -> None:
+        """Stops reading while the buffer is full. The agent then holds changes back, or later sends `reset`."""
+        while True:
+            self._writable.clear()
+            if len(self._items) < _BUFFERED_ITEMS or self._closed.is_set():
+                return
+            self._writable.wait()
