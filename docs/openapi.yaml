@@ -2452,7 +2452,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has already voted."
+          description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has already answered."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding."
@@ -2489,6 +2489,43 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/questions-watch:
+    get:
+      operationId: getQuestions-watch
+      summary: "Watches questions and their results, as server-sent events."
+      parameters:
+        - name: question
+          in: query
+          required: false
+          description: Only the question whose id starts with this. A result that exists already is sent at once.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: question
+                  description: "A question that is open at the start, a new question, or a result."
+                  data:
+                    $ref: "#/components/schemas/Question"
+                - event: ready
+                  description: All open questions have been sent. Changes follow.
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters:
@@ -3065,7 +3102,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`closed`: The question has a result. `answered`: The agent has already voted. `census`: The agent is not set up for a census."
+          description: "`closed`: The question has a result. `answered`: The agent has already answered. `census`: The agent is not set up for a census."
         "503":
           $ref: "#/components/responses/Problem"
           description: "`not-running`: The agent is not responding."
@@ -3965,6 +4002,110 @@ paths:
           description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/locks:
+    get:
+      operationId: getLocks
+      summary: "Lists the held locks in sorted order, up to 1,000 a page."
+      parameters:
+        - name: prefix
+          in: query
+          required: false
+          description: Only locks whose names have this prefix.
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` value of the previous page.
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Locks"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger is unavailable."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/locks-watch:
+    get:
+      operationId: getLocks-watch
+      summary: "Watches the holders of locks, as server-sent events."
+      parameters:
+        - name: lock
+          in: query
+          required: false
+          description: Only the lock with this name.
+          schema:
+            type: string
+        - name: prefix
+          in: query
+          required: false
+          description: Only locks whose names have this prefix.
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: lock
+                  description: "A lock that is held at the start, or whose holders changed. It may repeat."
+                  data:
+                    $ref: "#/components/schemas/Lock"
+                - event: ready
+                  description: All held locks have been sent. Changes follow.
+                - event: unavailable
+                  description: "The shard is unreachable or changes were missed, and the watch ends: start another."
+                  data:
+                    $ref: "#/components/schemas/Reset"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches. `contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger is unavailable."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/locks/{lock}:
     get:
       operationId: getLocksByLock
@@ -4261,6 +4402,39 @@ paths:
           description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
+    get:
+      operationId: getQueriesByName
+      summary: "Receives the queries of this name to answer them, as server-sent events."
+      parameters:
+        - name: name
+          in: path
+          required: true
+          description: The name of the query.
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: ready
+                  description: The subscription has started.
+                - event: query
+                  description: A query awaits its response.
+                  data:
+                    $ref: "#/components/schemas/IncomingQuery"
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/events:
     get:
       operationId: getEvents
@@ -4309,6 +4483,42 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/query-responses/{id}:
+    post:
+      operationId: postQuery-responsesById
+      summary: "Answers a received query. The body is the response, up to 899 bytes."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The `id` of the query, from its event."
+          schema:
+            type: string
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "204":
+          description: No Content
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`answered`: The agent has already answered."
+        "410":
+          $ref: "#/components/responses/Problem"
+          description: "`query-expired`: The query has expired."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
         default:
           $ref: "#/components/responses/Problem"
   /v1/aggregates:
@@ -5513,6 +5723,23 @@ paths:
                 $ref: "#/components/schemas/Version"
         default:
           $ref: "#/components/responses/Problem"
+  /v1/access:
+    get:
+      operationId: getAccess
+      summary: Returns the caller's role.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Access"
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/health:
     get:
       operationId: getHealth
@@ -5677,6 +5904,19 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    Access:
+      description: What the caller may do.
+      type: object
+      required:
+        - role
+        - tokens
+      properties:
+        role:
+          type: string
+          description: "`read`, `write` or `admin`"
+        tokens:
+          type: boolean
+          description: whether a token granted the role; false if this listener trusts every caller
     Added:
       description: The result of an addition.
       type: object
@@ -6780,6 +7020,34 @@ components:
         provenSenders:
           type: boolean
           description: "whether it accepts only datagrams that prove their sender: `security.envelopeMin` is 3"
+    IncomingQuery:
+      description: A query for a program to answer.
+      type: object
+      required:
+        - id
+        - name
+        - owner
+        - timeoutMillis
+      properties:
+        id:
+          type: string
+          description: "identifies it in `POST /v1/query-responses/ID`, at the same agent"
+        name:
+          type: string
+          description: the query's name
+        payload:
+          type: string
+          description: the payload as text; absent if it is not UTF-8
+        payloadBase64:
+          type: string
+          description: the payload in Base64; present only if it is not UTF-8
+        owner:
+          type: string
+          description: the id of the agent that asked
+        timeoutMillis:
+          type: integer
+          format: int64
+          description: for how long this agent accepts the response
     Instance:
       description: One instance of a service.
       type: object
@@ -7159,6 +7427,20 @@ components:
           type: integer
           format: int32
           description: how many sessions wait for it
+    Locks:
+      description: A page of held locks.
+      type: object
+      required:
+        - locks
+      properties:
+        locks:
+          type: array
+          items:
+            $ref: "#/components/schemas/Lock"
+          description: sorted by name
+        next:
+          type: string
+          description: the value of `after` for the next page; absent on the last page
     Lost:
       description: A group or unit that has stopped responding.
       type: object

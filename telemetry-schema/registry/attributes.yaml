@@ -122,6 +122,7 @@ attributes:
       members:
         - {id: handler, value: handler, brief: A configured handler., stability: development}
         - {id: built_in, value: built_in, brief: The agent itself., stability: development}
+        - {id: program, value: program, brief: A program that subscribed through the API., stability: development}
   - key: murmur.lock.operation
     stability: development
     brief: An operation on a lock or semaphore of the ledger.

@@ -1433,7 +1433,9 @@ public final class MurmurAttributes {
         /** A configured handler. */
         HANDLER("handler"),
         /** The agent itself. */
-        BUILT_IN("built_in");
+        BUILT_IN("built_in"),
+        /** A program that subscribed through the API. */
+        PROGRAM("program");
 
         private final String value;
 
@@ -1910,7 +1912,7 @@ public final class MurmurAttributes {
         static final Attribute PEER_ZONE = new Attribute(MurmurAttributes.PEER_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute PROBE_OUTCOME = new Attribute(MurmurAttributes.PROBE_OUTCOME, List.of("direct", "indirect", "failed"), Stability.DEVELOPMENT);
         static final Attribute QUERY_OUTCOME = new Attribute(MurmurAttributes.QUERY_OUTCOME, List.of("complete", "incomplete", "uncounted"), Stability.DEVELOPMENT);
-        static final Attribute QUERY_RESPONDER = new Attribute(MurmurAttributes.QUERY_RESPONDER, List.of("handler", "built_in"), Stability.DEVELOPMENT);
+        static final Attribute QUERY_RESPONDER = new Attribute(MurmurAttributes.QUERY_RESPONDER, List.of("handler", "built_in", "program"), Stability.DEVELOPMENT);
         static final Attribute QUERY_RESPONSE_COUNT = new Attribute(MurmurAttributes.QUERY_RESPONSE_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute QUESTION_ID = new Attribute(MurmurAttributes.QUESTION_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute QUESTION_OUTCOME = new Attribute(MurmurAttributes.QUESTION_OUTCOME, List.of("decided", "no_quorum", "cancelled"), Stability.DEVELOPMENT);

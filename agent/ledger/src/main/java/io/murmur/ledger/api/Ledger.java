@@ -101,6 +101,15 @@ public interface Ledger {
     /** Reads the holders of a lock. */
     CompletableFuture<LedgerLock> lock(String name);
 
+    /** Lists the held locks with a prefix, starting after a name. */
+    CompletableFuture<LockPage> locks(String prefix, String after, int limit);
+
+    /** Watches the locks with a prefix. */
+    CompletableFuture<LockUpdate> watchLocks(String prefix);
+
+    /** Watches one lock. The first step has its state even if it is free. */
+    CompletableFuture<LockUpdate> watchLock(String name);
+
     /** Proves a key's value, or its absence, against a root that covers every write acknowledged before this call. */
     CompletableFuture<LedgerProof> prove(String key);
 

@@ -115,10 +115,16 @@ public final class PeerLinks implements AutoCloseable {
                 .join();
     }
 
-    private static PeerReply failed(String address, Throwable failure) {
+    /** Returns whether a request failed because the peer could not parse it. */
+    public static boolean isUnknownRequest(Throwable failure) {
         Status status = Status.fromThrowable(failure);
         // A status sent by the peer has no cause.
-        if (status.getCode() == Status.Code.UNKNOWN && status.getCause() == null) {
+        return status.getCode() == Status.Code.UNKNOWN && status.getCause() == null;
+    }
+
+    private static PeerReply failed(String address, Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        if (isUnknownRequest(failure)) {
             return new PeerReply.Rejected(
                     LedgerException.Reason.INVALID, address + " does not know this request; its release may be older");
         }

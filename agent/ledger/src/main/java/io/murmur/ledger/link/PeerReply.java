@@ -6,6 +6,7 @@ import io.murmur.ledger.format.RecordFormat;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.LockQuery;
 import io.murmur.ledger.state.ShardAnswer;
 import java.util.List;
 
@@ -35,4 +36,6 @@ public sealed interface PeerReply {
     record Inspected(ReplicaReport report) implements PeerReply {}
 
     record Admin(AdminReply reply) implements PeerReply {}
+
+    record Locks(LockQuery.Result result) implements PeerReply {}
 }

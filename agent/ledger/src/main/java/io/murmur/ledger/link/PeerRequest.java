@@ -3,6 +3,7 @@ package io.murmur.ledger.link;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.format.RecordFormat;
 import io.murmur.ledger.state.CommandBatch;
+import io.murmur.ledger.state.LockQuery;
 
 /**
  * A request from one agent to another.
@@ -44,4 +45,7 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
 
     /** Wraps a backup, restore or erasure request. */
     public record Admin(AdminRequest request) implements Body {}
+
+    /** Reads locks at a leader. Release 0.2 cannot parse it. */
+    public record Locks(LockQuery query) implements Body {}
 }

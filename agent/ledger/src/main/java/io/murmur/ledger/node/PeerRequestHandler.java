@@ -11,6 +11,7 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.state.CommandBatch;
+import io.murmur.ledger.state.LockQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -55,9 +56,20 @@ final class PeerRequestHandler {
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> async(() -> new PeerReply.Changes(replica.follow(prefix, after))));
             case PeerRequest.Prove prove -> atLeader(request, replica -> async(() -> prove(replica, prove)));
+            case PeerRequest.Locks(LockQuery query) -> atLeader(request, replica -> async(() -> locks(replica, query)));
             case PeerRequest.Inspect _ -> atSlot(request, slot -> async(() -> ShardInspector.reply(node, slot)));
             case PeerRequest.Admin(AdminRequest admin) ->
                 atSlot(request, slot -> async(() -> admins.get(slot.shard()).handle(admin)));
+        };
+    }
+
+    private static PeerReply locks(ShardReplica replica, LockQuery query) throws InterruptedException {
+        return switch (query) {
+            case LockQuery.Changed changed -> new PeerReply.Locks(replica.follow(changed));
+            case LockQuery.Held held ->
+                replica.read(state -> state.nowMillis() < held.askedMillis()
+                        ? new PeerReply.Declined("it is behind")
+                        : new PeerReply.Locks(state.locks(held)));
         };
     }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
@@ -123,6 +124,7 @@ final class ShardMachine extends BaseStateMachine {
 
     private synchronized List<List<ShardAnswer>> advance(LogBatch batch, LogEntryProto entry, int bytes) {
         long position = state.position();
+        long lockRevision = state.lockRevision();
         batchNanos = System.nanoTime();
         midBatch = true;
         List<List<ShardAnswer>> answers = state.apply(batch, entry.getTerm());
@@ -130,7 +132,7 @@ final class ShardMachine extends BaseStateMachine {
         sizes = state.sizes();
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         logBytes += bytes;
-        if (state.position() != position) {
+        if (state.position() != position || state.lockRevision() != lockRevision) {
             notifyAll();
         }
         return answers;
@@ -157,9 +159,9 @@ final class ShardMachine extends BaseStateMachine {
         return reader.apply(state);
     }
 
-    /** Waits for a change after a position, or until the deadline. */
-    synchronized void awaitChange(long position, long endNanos) throws InterruptedException {
-        while (state.position() <= position && endNanos - System.nanoTime() > 0) {
+    /** Waits until a condition on the position or the lock revision holds, or until the deadline. */
+    synchronized void await(Predicate<ShardState> condition, long endNanos) throws InterruptedException {
+        while (!condition.test(state) && endNanos - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
         }
     }

@@ -8,6 +8,7 @@ import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.KeyTree;
+import io.murmur.ledger.state.LockQuery;
 import io.murmur.ledger.state.ShardSizes;
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
@@ -87,11 +88,27 @@ public final class ShardReplica {
         ChangeFeed.Stretch stretch = new ChangeFeed.Stretch(List.of(), after);
         while (true) {
             long from = stretch.position();
-            machine.awaitChange(from, end);
+            machine.await(state -> state.position() > from, end);
             stretch = read(state -> state.changes(prefix, from));
             if (!stretch.changes().isEmpty() || System.nanoTime() - end >= 0) {
                 return stretch;
             }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    /** Returns the next locks whose holders change, waiting at most a second for the first. */
+    public LockQuery.Result follow(LockQuery.Changed query) throws InterruptedException {
+        long end = System.nanoTime() + FOLLOW_NANOS;
+        long revision = query.after();
+        while (true) {
+            long from = revision;
+            machine.await(state -> state.lockRevision() > from, end);
+            LockQuery.Result result = read(state -> state.locks(new LockQuery.Changed(query.names(), from)));
+            if (!result.locks().isEmpty() || System.nanoTime() - end >= 0) {
+                return result;
+            }
+            revision = result.revision();
             LockSupport.parkNanos(POLL_NANOS);
         }
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** A watch with at most one long poll to each shard's leader, so that a slow reader costs no memory. */
 final class PrefixWatch implements LedgerWatch {
     /** Keeps a short request timeout from failing the watch at every election. */
-    private static final Duration DEADLINE_MIN = Duration.ofSeconds(5);
+    static final Duration DEADLINE_MIN = Duration.ofSeconds(5);
 
     private final ShardLanes lanes;
     private final String prefix;

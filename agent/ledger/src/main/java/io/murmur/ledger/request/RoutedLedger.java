@@ -12,9 +12,12 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.ledger.api.LedgerWatch;
+import io.murmur.ledger.api.LockPage;
+import io.murmur.ledger.api.LockUpdate;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.state.LockQuery;
 import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.Sharding;
@@ -82,11 +85,7 @@ public final class RoutedLedger implements Ledger {
     @Override
     public CompletableFuture<LedgerPage> list(String prefix, String after, int limit) {
         return request(shards -> {
-            StepRules.checkPrefix(prefix);
-            StepRules.checkPrefix(after);
-            StepRules.require(
-                    limit >= 1 && limit <= LedgerLimits.PAGE_KEYS_MAX,
-                    "a page has 1 to " + LedgerLimits.PAGE_KEYS_MAX + " keys");
+            checkPage(prefix, after, limit);
             RequestContext context = context();
             return shards.each(shard -> shards.mark(shard, context)
                             .thenCompose(mark -> shards.submit(
@@ -94,6 +93,14 @@ public final class RoutedLedger implements Ledger {
                             .thenApply(ShardAnswer.Scanned.class::cast))
                     .thenApply(scans -> merge(shards.charter(), scans, limit));
         });
+    }
+
+    private static void checkPage(String prefix, String after, int limit) {
+        StepRules.checkPrefix(prefix);
+        StepRules.checkPrefix(after);
+        StepRules.require(
+                limit >= 1 && limit <= LedgerLimits.PAGE_KEYS_MAX,
+                "a page has 1 to " + LedgerLimits.PAGE_KEYS_MAX + " keys");
     }
 
     /** A page ends where the first shard with more keys stopped, since that shard's next key may come before others. */
@@ -182,6 +189,30 @@ public final class RoutedLedger implements Ledger {
             StepRules.checkKey(lock);
             return shards.submit(Sharding.LOCK_SHARD, new ShardCommand.ReadLock(lock), context())
                     .thenApply(answer -> SessionCalls.forClients(((ShardAnswer.Locked) answer).lock()));
+        });
+    }
+
+    @Override
+    public CompletableFuture<LockPage> locks(String prefix, String after, int limit) {
+        return request(shards -> {
+            checkPage(prefix, after, limit);
+            return new LockReader(shards, new LockQuery.Names(prefix, false), deadline).list(after, limit, context());
+        });
+    }
+
+    @Override
+    public CompletableFuture<LockUpdate> watchLocks(String prefix) {
+        return request(shards -> {
+            StepRules.checkPrefix(prefix);
+            return new LockReader(shards, new LockQuery.Names(prefix, false), deadline).watch(context());
+        });
+    }
+
+    @Override
+    public CompletableFuture<LockUpdate> watchLock(String lock) {
+        return request(shards -> {
+            StepRules.checkKey(lock);
+            return new LockReader(shards, new LockQuery.Names(lock, true), deadline).watch(context());
         });
     }
 

@@ -3,10 +3,13 @@ package io.murmur.ledger.state;
 import static java.util.Objects.requireNonNull;
 
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerLock;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,13 +33,15 @@ final class LockTable {
         }
     }
 
-    private final Map<String, Map<Long, Ticket>> queues = new TreeMap<>();
+    private final NavigableMap<String, Map<Long, Ticket>> queues = new TreeMap<>();
     private final Map<Long, Set<String>> namesBySession = new TreeMap<>();
     private final ChangeFeed feed;
+    private final LockHistory history;
     private int tickets;
 
-    LockTable(ChangeFeed feed) {
+    LockTable(ChangeFeed feed, LockHistory history) {
         this.feed = feed;
+        this.history = history;
     }
 
     void acquire(ShardCommand.Acquire request, String owner, long freshToken, long nowMillis) {
@@ -59,11 +64,13 @@ final class LockTable {
             token = freshToken;
         }
         if (token != 0 || request.queue()) {
-            put(new Ticket(
-                    request.name(),
-                    permits,
-                    new LedgerLock.Holder(request.session(), owner, token, request.value()),
-                    nowMillis));
+            LedgerLock.Holder holder = new LedgerLock.Holder(request.session(), owner, token, request.value());
+            put(new Ticket(request.name(), permits, holder, nowMillis));
+            if (token != 0
+                    && (position == queue.size()
+                            || !holder.equals(queue.get(position).holder()))) {
+                history.add(request.name());
+            }
         } else {
             release(request.name(), request.session());
         }
@@ -82,6 +89,9 @@ final class LockTable {
         }
         requireNonNull(namesBySession.get(session)).remove(name);
         feed.add(ShardRows.missing(StepRules.lockSubject(name)));
+        if (ticket.holds()) {
+            history.add(name);
+        }
         return ticket.holds();
     }
 
@@ -100,6 +110,53 @@ final class LockTable {
                 queue.stream().filter(Ticket::holds).map(Ticket::holder).toList();
         return new LedgerLock(
                 name, queue.isEmpty() ? 0 : queue.getFirst().permits(), holders, queue.size() - holders.size());
+    }
+
+    LockQuery.Result held(LockQuery.Held query) {
+        String prefix = query.names().text();
+        if (query.names().exact()) {
+            return new LockQuery.Result(List.of(read(prefix)), false, history.revision());
+        }
+        boolean resumes = query.after().compareTo(prefix) >= 0;
+        List<LedgerLock> found = new ArrayList<>();
+        long weight = 0;
+        for (String name :
+                queues.tailMap(resumes ? query.after() : prefix, !resumes).keySet()) {
+            if (!name.startsWith(prefix)) {
+                break;
+            }
+            LedgerLock lock = read(name);
+            if (query.names().include(name) && !lock.holders().isEmpty()) {
+                if (found.size() >= query.limit() || weight >= LedgerLimits.TRANSACTION_BYTES_MAX) {
+                    return new LockQuery.Result(found, true, history.revision());
+                }
+                found.add(lock);
+                weight += weight(lock);
+            }
+        }
+        return new LockQuery.Result(found, false, history.revision());
+    }
+
+    LockQuery.Result changed(LockQuery.Changed query) {
+        Map<String, LedgerLock> found = new LinkedHashMap<>();
+        long weight = 0;
+        for (Map.Entry<Long, String> change : history.after(query.after()).entrySet()) {
+            String name = change.getValue();
+            if (query.names().include(name) && !found.containsKey(name)) {
+                if (weight >= LedgerLimits.TRANSACTION_BYTES_MAX) {
+                    return new LockQuery.Result(List.copyOf(found.values()), true, change.getKey() - 1);
+                }
+                weight += weight(found.computeIfAbsent(name, this::read));
+            }
+        }
+        // A new leader may not have applied everything that its predecessor reported.
+        return new LockQuery.Result(List.copyOf(found.values()), false, Math.max(query.after(), history.revision()));
+    }
+
+    private static long weight(LedgerLock lock) {
+        return lock.holders().stream()
+                .mapToLong(holder -> 128L + holder.value().length())
+                .reduce(32 + 3L * lock.name().length(), Long::sum);
     }
 
     void put(Ticket ticket) {

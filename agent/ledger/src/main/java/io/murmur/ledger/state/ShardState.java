@@ -31,6 +31,7 @@ public final class ShardState {
     private final Receipts receipts = new Receipts();
     private final TransactionTable transactions = new TransactionTable(this::write);
     private final ChangeFeed feed;
+    private final LockHistory lockHistory;
     private final LockTable locks;
     private final SessionTable sessions;
     private final RestoreGate gate;
@@ -44,10 +45,13 @@ public final class ShardState {
         machines.forEach(machine -> this.machines.put(machine.name(), machine));
         this.bytesMax = bytesMax;
         feed = new ChangeFeed(snapshot.isEmpty() ? 0 : ((SnapshotPiece.Head) snapshot.getFirst()).forgotten());
-        locks = new LockTable(feed);
+        // Every acquisition advances the counter, and every release the position.
+        lockHistory = new LockHistory(() -> counter + position());
+        locks = new LockTable(feed, lockHistory);
         sessions = new SessionTable(locks);
         gate = new RestoreGate(rows, transactions, feed, bytesMax);
         snapshot.forEach(this::load);
+        lockHistory.startHere();
     }
 
     /** Applies the next log entry, and returns the results of each of its command batches. */
@@ -225,6 +229,19 @@ public final class ShardState {
     /** Returns the next changes under a prefix. Fails with {@code COMPACTED} if they have been discarded. */
     public ChangeFeed.Stretch changes(String prefix, long after) {
         return feed.read(prefix, after);
+    }
+
+    /** Reads locks. Fails with {@code COMPACTED} if the requested changes have been discarded. */
+    public LockQuery.Result locks(LockQuery query) {
+        return switch (query) {
+            case LockQuery.Held held -> locks.held(held);
+            case LockQuery.Changed changed -> locks.changed(changed);
+        };
+    }
+
+    /** Returns the revision at which the holders of any lock last changed. */
+    public long lockRevision() {
+        return lockHistory.latest();
     }
 
     /** Finds a write among the recent changes. Fails with {@code COMPACTED} if it is not there. */

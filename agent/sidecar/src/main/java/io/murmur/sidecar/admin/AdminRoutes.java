@@ -12,6 +12,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.admin.OperationDocuments.AccessDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeyPermitDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.admin.OperationDocuments.ReloadDocument;
@@ -50,7 +51,10 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
         Route version = Route.get("/v1/version", request -> showVersion())
                 .summary("Returns the agent's identity and version.")
                 .responds(VersionDocument.class);
-        return Stream.of(reloadAndKeyRoutes(), List.of(version), new HealthRoutes(node).routes(true))
+        Route access = Route.get("/v1/access", request -> ApiResponse.json(200, AccessDocument.of(request.caller())))
+                .summary("Returns the caller's role.")
+                .responds(AccessDocument.class);
+        return Stream.of(reloadAndKeyRoutes(), List.of(version, access), new HealthRoutes(node).routes(true))
                 .flatMap(List::stream)
                 .toList();
     }

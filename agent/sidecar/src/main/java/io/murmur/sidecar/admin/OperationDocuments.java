@@ -1,5 +1,6 @@
 package io.murmur.sidecar.admin;
 
+import io.murmur.sidecar.access.Caller;
 import io.murmur.sidecar.admin.SwarmKeys.Holder;
 import io.murmur.sidecar.admin.SwarmKeys.KeySet;
 import io.murmur.sidecar.admin.SwarmKeys.Listing;
@@ -14,6 +15,18 @@ import org.jspecify.annotations.Nullable;
 /** The JSON documents of the admin routes. As in {@link Encodings}, their comments become the API's descriptions. */
 public final class OperationDocuments {
     private OperationDocuments() {}
+
+    /**
+     * What the caller may do.
+     *
+     * @param role {@code read}, {@code write} or {@code admin}
+     * @param tokens whether a token granted the role; false if this listener trusts every caller
+     */
+    public record AccessDocument(String role, boolean tokens) {
+        static AccessDocument of(Caller caller) {
+            return new AccessDocument(caller.role().label(), !caller.equals(Caller.TRUSTED));
+        }
+    }
 
     /**
      * The result of a configuration reload.

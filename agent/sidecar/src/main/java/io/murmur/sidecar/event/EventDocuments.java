@@ -56,6 +56,36 @@ public final class EventDocuments {
     }
 
     /**
+     * A query for a program to answer.
+     *
+     * @param id identifies it in {@code POST /v1/query-responses/ID}, at the same agent
+     * @param name the query's name
+     * @param payload the payload as text; absent if it is not UTF-8
+     * @param payloadBase64 the payload in Base64; present only if it is not UTF-8
+     * @param owner the id of the agent that asked
+     * @param timeoutMillis for how long this agent accepts the response
+     */
+    public record IncomingQueryDocument(
+            String id,
+            String name,
+            @Nullable String payload,
+            @Nullable String payloadBase64,
+            String owner,
+            long timeoutMillis) {
+        static IncomingQueryDocument of(String id, SwarmEvent query, long owner, long timeoutMillis) {
+            byte[] payload = query.payload().toArray();
+            String text = Encodings.utf8OrNull(payload);
+            return new IncomingQueryDocument(
+                    id,
+                    query.name(),
+                    text,
+                    text == null ? Encodings.base64(payload) : null,
+                    Encodings.hex(owner),
+                    timeoutMillis);
+        }
+    }
+
+    /**
      * The responses to a query.
      *
      * @param name the query's name

@@ -58,16 +58,17 @@ final class EventRequests {
     }
 
     static String name(ApiRequest request) throws ApiException {
-        return new String(request.key(), StandardCharsets.UTF_8);
+        String name = new String(request.key(), StandardCharsets.UTF_8);
+        if (!SwarmEvent.isName(name)) {
+            throw new ApiException(Problem.badRequest(
+                    "the name must have 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes and no control characters"));
+        }
+        return name;
     }
 
     private static SwarmEvent event(ApiRequest request, Audience audience, @Nullable QueryHeader inquiry)
             throws ApiException {
         String name = name(request);
-        if (!SwarmEvent.isName(name)) {
-            throw new ApiException(Problem.badRequest(
-                    "the name must have 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes and no control characters"));
-        }
         if (request.body().length > SwarmEvent.PAYLOAD_BYTES_MAX) {
             throw new ApiException(Problem.of(
                     ProblemKind.VALUE_SIZE,

@@ -55,6 +55,7 @@ public final class Handlers implements Observer, AutoCloseable {
     private @Nullable ElectionEvent earlyElection;
     private final HandlerRuns runs = new HandlerRuns();
     private final BuiltInQueries builtIn = new BuiltInQueries();
+    private final QueryPrograms programs = new QueryPrograms(System::nanoTime);
     private volatile @Nullable Node node;
     private volatile @Nullable EventInbox inbox;
     private volatile FeatureSignals signals = FeatureSignals.NONE;
@@ -99,6 +100,11 @@ public final class Handlers implements Observer, AutoCloseable {
     /** Creates the feature that runs the handlers of questions. Its runs count as those of other handlers do. */
     public QuestionHandlers questions() {
         return new QuestionHandlers(this::configured, runs, () -> signals, InstantSource.system());
+    }
+
+    /** Returns the programs that answer queries. They take precedence over handlers and built-in queries. */
+    public QueryPrograms programs() {
+        return programs;
     }
 
     private List<HandlerSpec> configured() {
@@ -223,22 +229,24 @@ public final class Handlers implements Observer, AutoCloseable {
                     signals.causedBy(entry),
                     output -> {});
         } else if (inquiry.selects(running.self().id())) {
-            long expiryMillis = Version.millis(entry.version()) + inquiry.timeoutMillis() + SKEW_MILLIS;
-            answer(
-                    running,
-                    entry.owner(),
-                    inquiry,
-                    new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry), expiryMillis),
-                    signals.causedBy(entry));
+            answer(running, entry, event, inquiry);
         }
     }
 
-    private void answer(Node running, long author, QueryHeader inquiry, Occurrence query, FeatureSignals caused) {
+    private void answer(Node running, Entry entry, SwarmEvent event, QueryHeader inquiry) {
+        long author = entry.owner();
+        long expiryMillis = Version.millis(entry.version()) + inquiry.timeoutMillis() + SKEW_MILLIS;
+        Occurrence query = new Occurrence(HandlerTrigger.QUERY, event.name(), fields(event, entry), expiryMillis);
+        FeatureSignals caused = signals.causedBy(entry);
         long startNanos = System.nanoTime();
         BiConsumer<QueryResponder, byte[]> respond = (responder, text) -> {
             running.queries().respond(running, author, inquiry, text);
             caused.responded(responder, System.nanoTime() - startNanos);
         };
+        long timeoutMillis = Math.min(inquiry.timeoutMillis(), expiryMillis - running.wallMillis(running.nowNanos()));
+        if (programs.dispatch(event, author, timeoutMillis, text -> respond.accept(QueryResponder.PROGRAM, text))) {
+            return;
+        }
         if (configured().stream().anyMatch(query::matches)) {
             trigger(query, caused, output -> respond.accept(QueryResponder.HANDLER, output));
             return;

@@ -78,7 +78,7 @@ public final class ApiRequest {
         return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
     }
 
-    Caller caller() {
+    public Caller caller() {
         return caller;
     }
 

@@ -3,7 +3,9 @@ package io.murmur.sidecar.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -14,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class EventStream {
     private final Channel channel;
     private boolean idle;
+    private long nextId;
 
     public EventStream(Channel channel) {
         this.channel = channel;
@@ -53,6 +56,21 @@ public final class EventStream {
     public void send(String event, String id, String data) {
         idle = false;
         write("event: " + event + "\nid: " + id + "\ndata: " + data + "\n\n");
+    }
+
+    /** Sends an event of a stream that cannot be resumed, so that its id is only a sequence number. */
+    public void send(String event, Object document) {
+        send(event, Long.toString(nextId++), Json.text(document));
+    }
+
+    /** Sends the event that separates the initial state from changes. */
+    public void sendReady() {
+        send("ready", Long.toString(nextId++), "{}");
+    }
+
+    /** Ends the response and closes the connection. */
+    public void end() {
+        var _ = channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(ChannelFutureListener.CLOSE);
     }
 
     public void flush() {

@@ -16,7 +16,6 @@ public final class LatestValueStream implements ChangeStream {
     private final Supplier<@Nullable Snapshot> source;
     private @Nullable Object lastKey;
     private @Nullable Future<?> refresh;
-    private long nextId;
 
     /**
      * The value at one instant.
@@ -75,7 +74,7 @@ public final class LatestValueStream implements ChangeStream {
         }
         if (!snapshot.key().equals(lastKey)) {
             lastKey = snapshot.key();
-            stream.send(event, Long.toString(nextId++), Json.text(snapshot.document()));
+            stream.send(event, snapshot.document());
             stream.flush();
         }
         cancelRefresh();

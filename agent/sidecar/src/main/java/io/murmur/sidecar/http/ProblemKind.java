@@ -53,7 +53,10 @@ public enum ProblemKind {
             "The agent knows no attestation from which it can prove this result."),
     FOUNDED(409, "A different voter set exists", "The epoch does not follow the agent's current epoch."),
     CLOSED(409, "The question has a result", "It accepts no more votes and cannot be cancelled."),
-    ANSWERED(409, "The agent has already voted", "An agent votes once on each question."),
+    ANSWERED(
+            409,
+            "The agent has already answered",
+            "An agent votes once on each question, and responds once to each query."),
     CENSUS(
             409,
             "The agent is not set up for a census",
@@ -87,6 +90,8 @@ public enum ProblemKind {
             410,
             "The changes have been compacted",
             "List the ledger's keys again, and watch from the returned `cursor`."),
+    QUERY_EXPIRED(
+            410, "The query has expired", "Its timeout has passed, or this agent delivered no query with this id."),
     PRECONDITION(412, "Precondition failed", "`If-Match` or `If-None-Match` does not hold at this agent."),
     BODY_SIZE(413, "The request body is too large", "The body is larger than `api.bodyMax`."),
     VALUE_SIZE(413, "The value is too large", "The agent cannot store a value of this size."),

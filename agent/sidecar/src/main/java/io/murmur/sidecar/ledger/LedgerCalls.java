@@ -8,9 +8,11 @@ import io.murmur.schema.MurmurAttributes.LockOutcome;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -98,6 +100,14 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
             case COMPACTED -> ProblemKind.COMPACTED;
         };
         return new ApiException(Problem.of(kind, failure.getMessage()));
+    }
+
+    /** Returns a parameter that may occur once; empty if it is absent. */
+    static String text(ApiRequest request, Parameter parameter) throws ApiException {
+        if (request.all(parameter).size() > 1) {
+            throw new ApiException(Problem.badRequest("the ledger accepts only one " + parameter.name()));
+        }
+        return Objects.requireNonNullElse(request.sent(parameter), "");
     }
 
     /** Returns the key, lock name or id in the request's path. */

@@ -139,10 +139,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     }
 
     private String text(Parameter parameter) throws ApiException {
-        if (request.all(parameter).size() > 1) {
-            throw new ApiException(Problem.badRequest("the ledger accepts only one " + parameter.name()));
-        }
-        return Objects.requireNonNullElse(request.sent(parameter), "");
+        return LedgerCalls.text(request, parameter);
     }
 
     ApiResponse prove() throws ApiException {

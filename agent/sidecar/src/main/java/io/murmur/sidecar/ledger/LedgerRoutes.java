@@ -14,6 +14,7 @@ import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.TransactionDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.TransactionResultDocument;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
+import io.murmur.sidecar.ledger.LockDocuments.LocksDocument;
 import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionsDocument;
@@ -39,6 +40,8 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
             Duration.ofMinutes(1),
             null);
     static final Parameter PREFIX = Parameter.query("prefix", "Only ledger keys with this prefix.");
+    static final Parameter LOCK = Parameter.query("lock", "Only the lock with this name.");
+    static final Parameter LOCK_PREFIX = Parameter.query("prefix", "Only locks whose names have this prefix.");
     static final Parameter SNAPSHOT = Parameter.query(
             "snapshot",
             "`new` reads all pages from one snapshot. For later pages, send the returned `snapshot` to the same agent within"
@@ -203,6 +206,29 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
 
     private List<Route> lockRoutes() {
         return List.of(
+                Route.get("/v1/locks", request -> locks(request).list())
+                        .summary("Lists the held locks in sorted order, up to 1,000 a page.")
+                        .parameters(LOCK_PREFIX, Parameter.LIMIT, Parameter.AFTER, DEADLINE)
+                        .responds(LocksDocument.class)
+                        .problems(READING),
+                Route.get(
+                                "/v1/locks-watch",
+                                request -> locks(request)
+                                        .watch(node.config().api().heartbeat().nanos()))
+                        .summary("Watches the holders of locks, as server-sent events.")
+                        .parameters(LOCK, LOCK_PREFIX)
+                        .responds(
+                                new Route.Event(
+                                        "lock",
+                                        "A lock that is held at the start, or whose holders changed. It may repeat.",
+                                        LockDocument.class),
+                                new Route.Event("ready", "All held locks have been sent. Changes follow.", null),
+                                new Route.Event(
+                                        "unavailable",
+                                        "The shard is unreachable or changes were missed, and the watch ends: start another.",
+                                        ResetDocument.class))
+                        .problems(READING)
+                        .problems(ProblemKind.WATCHERS),
                 Route.get("/v1/locks/{lock}", request -> locks(request).holders())
                         .summary("Shows the holders of a lock, semaphore or leader key.")
                         .parameters(DEADLINE)

@@ -7,8 +7,6 @@ import io.murmur.sidecar.http.EventStream;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.handler.codec.http.LastHttpContent;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -84,8 +82,6 @@ final class LedgerStream implements ChangeStream {
                 missed ? "reset" : "unavailable",
                 missed ? "" : watch.cursor(),
                 Json.text(new ResetDocument(failure.getMessage())));
-        var _ = stream.channel()
-                .writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
-                .addListener(ChannelFutureListener.CLOSE);
+        stream.end();
     }
 }

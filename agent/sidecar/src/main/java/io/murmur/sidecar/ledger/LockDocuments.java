@@ -5,6 +5,7 @@ import io.murmur.ledger.api.LedgerSession;
 import io.murmur.sidecar.http.Encodings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The response bodies for sessions and locks. */
 public final class LockDocuments {
@@ -39,7 +40,24 @@ public final class LockDocuments {
      * @param holders the sessions that hold it
      * @param waiting how many sessions wait for it
      */
-    public record LockDocument(String lock, int permits, List<PermitDocument> holders, int waiting) {}
+    public record LockDocument(String lock, int permits, List<PermitDocument> holders, int waiting) {
+        static LockDocument of(LedgerLock lock) {
+            return new LockDocument(
+                    lock.name(),
+                    lock.permits(),
+                    lock.holders().stream().map(PermitDocument::of).toList(),
+                    lock.waiting());
+        }
+    }
+
+    /**
+     * A page of held locks.
+     *
+     * @param locks sorted by name
+     * @param next the value of {@code after} for the next page; absent on the last page
+     */
+    public record LocksDocument(
+            List<LockDocument> locks, @Nullable String next) {}
 
     /**
      * A session's hold on a lock.

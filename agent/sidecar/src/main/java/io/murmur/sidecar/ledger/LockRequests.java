@@ -1,8 +1,11 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.Ledger;
+import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
+import io.murmur.ledger.api.LockPage;
+import io.murmur.ledger.api.LockUpdate;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.schema.MurmurAttributes.LockOperation;
 import io.murmur.schema.MurmurAttributes.LockOutcome;
@@ -10,15 +13,18 @@ import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.http.EventStream;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
+import io.murmur.sidecar.ledger.LockDocuments.LocksDocument;
 import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionsDocument;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -54,14 +60,27 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse holders() throws ApiException {
         String name = LedgerCalls.name(request);
-        LedgerLock lock = calls.call(ledger -> ledger.lock(name));
+        return ApiResponse.json(200, LockDocument.of(calls.call(ledger -> ledger.lock(name))));
+    }
+
+    ApiResponse list() throws ApiException {
+        int limit = Math.min(request.number(Parameter.LIMIT), LedgerLimits.PAGE_KEYS_MAX);
+        String prefix = LedgerCalls.text(request, LedgerRoutes.LOCK_PREFIX);
+        String after = LedgerCalls.text(request, Parameter.AFTER);
+        LockPage page = calls.call(ledger -> ledger.locks(prefix, after, limit));
+        List<LockDocument> locks = page.locks().stream().map(LockDocument::of).toList();
         return ApiResponse.json(
-                200,
-                new LockDocument(
-                        name,
-                        lock.permits(),
-                        lock.holders().stream().map(PermitDocument::of).toList(),
-                        lock.waiting()));
+                200, new LocksDocument(locks, page.more() ? locks.getLast().lock() : null));
+    }
+
+    ApiResponse watch(long heartbeatNanos) throws ApiException {
+        boolean isSingle = request.sent(LedgerRoutes.LOCK) != null;
+        if (isSingle && request.sent(LedgerRoutes.LOCK_PREFIX) != null) {
+            throw new ApiException(Problem.badRequest("give either lock or prefix, not both"));
+        }
+        String text = LedgerCalls.text(request, isSingle ? LedgerRoutes.LOCK : LedgerRoutes.LOCK_PREFIX);
+        LockUpdate first = calls.call(ledger -> isSingle ? ledger.watchLock(text) : ledger.watchLocks(text));
+        return ApiResponse.stream(channel -> LockStream.start(first, new EventStream(channel), heartbeatNanos));
     }
 
     ApiResponse acquire() throws ApiException {

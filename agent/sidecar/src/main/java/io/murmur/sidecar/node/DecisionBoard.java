@@ -7,6 +7,8 @@ import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.roll.CensusBoard;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -20,6 +22,8 @@ public final class DecisionBoard {
     private volatile DecisionView view = DecisionView.NONE;
 
     private final CensusBoard censuses = new CensusBoard();
+
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
 
     // confined to the event loop
     private @Nullable Decisions published;
@@ -67,6 +71,16 @@ public final class DecisionBoard {
     synchronized void publish(DecisionView next) {
         view = next;
         notifyAll();
+        listeners.forEach(Runnable::run);
+    }
+
+    /** Adds a listener, which runs on the event loop after each new view and must not block. */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    public void removeListener(Runnable listener) {
+        listeners.remove(listener);
     }
 
     public DecisionView view() {

@@ -17,6 +17,9 @@ public final class OpenQueries implements Observer {
     /** The maximum number of concurrent queries per agent. */
     public static final int OPEN_MAX = 64;
 
+    /** The maximum length of a response. */
+    public static final int RESPONSE_BYTES_MAX = QueryResponses.BYTES_MAX - 1;
+
     /** Prefixes every response, because the protocol cannot carry an empty one. */
     private static final byte PREFIX = 0;
 
@@ -93,7 +96,7 @@ public final class OpenQueries implements Observer {
 
     /** Responds to a local or remote query. A response that is too long is truncated. */
     public void respond(Node node, long author, QueryHeader inquiry, byte[] text) {
-        byte[] response = new byte[1 + truncatedLength(text, QueryResponses.BYTES_MAX - 1)];
+        byte[] response = new byte[1 + truncatedLength(text, RESPONSE_BYTES_MAX)];
         response[0] = PREFIX;
         System.arraycopy(text, 0, response, 1, response.length - 1);
         ResponseCollector own = open.get(inquiry.id());

@@ -23,6 +23,7 @@ import io.murmur.sidecar.enrol.IssuerDirectory;
 import io.murmur.sidecar.event.EventRoutes;
 import io.murmur.sidecar.event.Handlers;
 import io.murmur.sidecar.event.QuestionHandlers;
+import io.murmur.sidecar.event.ResponderRoutes;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.http.Route;
@@ -160,6 +161,7 @@ final class Features {
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
+        add(new ResponderRoutes(node, handlers.programs()));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, signals));
         add(new ChoiceRoutes(node, tags));

@@ -21,6 +21,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
@@ -41,6 +42,9 @@ import java.util.stream.Stream;
 /** The routes for questions and voters. */
 public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, SupportRequests support)
         implements Feature {
+    private static final Parameter QUESTION = Parameter.query(
+            "question", "Only the question whose id starts with this. A result that exists already is sent at once.");
+
     public static DecisionRoutes of(Node node, Entries entries) {
         return new DecisionRoutes(
                 new QuestionRequests(node, entries),
@@ -50,7 +54,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
 
     @Override
     public List<Route> routes() {
-        return Stream.of(questionRoutes(), voterRoutes(), supportRoutes())
+        return Stream.of(questionRoutes(), List.of(watchRoute()), voterRoutes(), supportRoutes())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -97,6 +101,19 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .summary("Returns the certificate with which a third party can verify a result.")
                         .responds(CertificateDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
+    }
+
+    private Route watchRoute() {
+        return Route.get("/v1/questions-watch", request -> questions.watch(request.text(QUESTION)))
+                .summary("Watches questions and their results, as server-sent events.")
+                .parameters(QUESTION)
+                .responds(
+                        new Route.Event(
+                                QuestionStream.EVENT,
+                                "A question that is open at the start, a new question, or a result.",
+                                QuestionDocument.class),
+                        new Route.Event("ready", "All open questions have been sent. Changes follow.", null))
+                .problems(NO_AUTHORITY, WATCHERS);
     }
 
     private List<Route> voterRoutes() {

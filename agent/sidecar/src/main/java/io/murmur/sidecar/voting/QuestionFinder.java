@@ -17,10 +17,10 @@ import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up questions and results in a {@link DecisionView}, and converts them to documents. */
@@ -50,15 +50,23 @@ final class QuestionFinder {
 
     /** Returns the open questions, followed by the closed ones, newest first. */
     static List<Finding> all(DecisionView view) {
-        List<Finding> closed = new ArrayList<>();
-        for (Certificate certificate : view.certificates().values()) {
-            certificate.block().results().forEach(result -> closed.add(new Closed(result, certificate)));
-        }
-        Collections.reverse(closed);
-        List<Finding> all = new ArrayList<>(closed.size() + view.open().size());
-        view.open().forEach(poll -> all.add(new Open(poll)));
-        all.addAll(closed);
-        return all;
+        return Stream.concat(opened(view), results(view).toList().reversed().stream())
+                .toList();
+    }
+
+    /** Returns the closed questions, followed by the open ones. */
+    static List<Finding> oldestFirst(DecisionView view) {
+        return Stream.concat(results(view), opened(view)).toList();
+    }
+
+    private static Stream<Finding> opened(DecisionView view) {
+        return view.open().stream().map(Open::new);
+    }
+
+    private static Stream<Finding> results(DecisionView view) {
+        return view.certificates().values().stream()
+                .flatMap(certificate ->
+                        certificate.block().results().stream().map(result -> new Closed(result, certificate)));
     }
 
     /** Returns the question whose id has this prefix, or null. Rejects an ambiguous prefix. */

@@ -13,6 +13,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
@@ -27,6 +28,7 @@ import io.murmur.sidecar.voting.QuestionFinder.Open;
 import io.murmur.sidecar.write.Condition;
 import io.murmur.sidecar.write.Creation;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,17 @@ final class QuestionRequests {
     QuestionsDocument list() throws ApiException {
         needs.requireAuthority();
         return QuestionFinder.describe(node.decisions().view());
+    }
+
+    ApiResponse watch(@Nullable String id) throws ApiException {
+        needs.requireAuthority();
+        if (id != null && !id.matches("\\p{XDigit}{1,64}")) {
+            throw new ApiException(Problem.badRequest("question must be the id of a question, or its first digits"));
+        }
+        return QuestionStream.response(
+                node.decisions(),
+                id == null ? "" : id.toLowerCase(Locale.ROOT),
+                node.config().api().heartbeat().nanos());
     }
 
     /** Returns a question, after waiting up to {@code wait} for its result. */

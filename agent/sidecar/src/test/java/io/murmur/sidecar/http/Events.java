@@ -1,5 +1,6 @@
 package io.murmur.sidecar.http;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
@@ -39,6 +40,13 @@ public final class Events implements AutoCloseable {
         Event event = new Event(name, id, data);
         Contract.check(request, event);
         return event;
+    }
+
+    /** Asserts the name of the next event, and returns its data. */
+    public <T> T next(String name, Class<T> type) throws IOException {
+        Event event = next();
+        assertEquals(name, event.name(), event.data());
+        return Json.read(event.data(), type);
     }
 
     private String field(String prefix) throws IOException {

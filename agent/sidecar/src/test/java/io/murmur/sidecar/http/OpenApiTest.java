@@ -108,7 +108,7 @@ class OpenApiTest {
         "type: string, type: text",
         "schemas/Entries\", schemas/Nothing\"",
         "operationId: getCountByKey, operationId: getCount",
-        "name: lock\\b, name: lok",
+        "name: restore\\b, name: restor",
         "'requestBody(?=:\\s+required: true\\s+content:\\s+application/octet)', x-body",
         "'octet-stream:\\s+schema:', 'octet-stream:\n              x-schema:'",
         "- \\{}, '- {token: []}'",

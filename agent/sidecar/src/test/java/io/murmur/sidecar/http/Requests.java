@@ -47,6 +47,10 @@ public record Requests(InetSocketAddress address) {
         return send(request(path).PUT(BodyPublishers.ofString(body)));
     }
 
+    public HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
+        return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
     public HttpResponse<String> delete(String path) throws IOException, InterruptedException {
         return send(request(path).DELETE());
     }

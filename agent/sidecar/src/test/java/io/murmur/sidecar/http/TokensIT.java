@@ -95,6 +95,25 @@ class TokensIT {
     }
 
     @Test
+    void aCallerLearnsItsRole() throws Exception {
+        assertEquals(
+                "{\"role\":\"read\",\"tokens\":true}",
+                send(reader, "GET", "/v1/access").body().strip());
+        assertEquals(
+                "{\"role\":\"write\",\"tokens\":true}",
+                send(writer, "GET", "/v1/access").body().strip());
+        assertEquals(
+                "{\"role\":\"admin\",\"tokens\":false}",
+                Requests.to(swarm.start()).get("/v1/access").body().strip());
+    }
+
+    @Test
+    void aReaderCannotAnswerQueries() throws Exception {
+        assertProblem(403, send(reader, "GET", "/v1/queries/status"));
+        assertProblem(403, send(reader, "POST", "/v1/query-responses/0"));
+    }
+
+    @Test
     void anonymousCallersCanOnlyCheckHealth() throws Exception {
         for (String path : List.of("/v1/health", "/v1/health/live", "/v1/health/ready")) {
             assertEquals(200, code("", "GET", path));

@@ -157,7 +157,7 @@ class VotingIT {
             swarm.await(() -> !swarm.node(QUORUM - 1).decisions().view().open().isEmpty());
             CommandResult failed = swarm.command(0, "vote", open, "reject");
             assertEquals(1, failed.code());
-            assertTrue(failed.err().startsWith("murmur: The agent has already voted: "), failed.err());
+            assertTrue(failed.err().startsWith("murmur: The agent has already answered: "), failed.err());
             vote(swarm, QUORUM - 1, QUORUM, open);
             assertEquals(1, swarm.result(open).choice());
         }

@@ -9,6 +9,7 @@ import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.ShardDocument;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionsDocument;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.function.LongFunction;
@@ -65,8 +66,14 @@ final class AdminCommands {
         @Parameters(paramLabel = "NAME")
         private String name = "";
 
+        @Option(names = "--watch", description = "Print the holders, and then each change, until interrupted.")
+        private boolean watch;
+
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
+            if (watch) {
+                return LocksCommand.watch(this, "lock=" + Client.escaped(name), Long.MAX_VALUE);
+            }
             LockDocument lock =
                     show(client().get("/v1/locks/" + Client.escaped(name)), LockDocument.class, Holders::print);
             return lock.holders().isEmpty() ? Failure.NEGATIVE : 0;

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
             KeyCommands.ListKeys.class,
             LedgerWatchCommand.class,
             KeyCommands.Transact.class,
+            LocksCommand.class,
             AdminCommands.Holders.class,
             AdminCommands.Sessions.class,
             ProofCommands.Prove.class,
