@@ -1,5 +1,6 @@
 package io.murmur.sim.cli;
 
+import io.murmur.config.text.ControlCharacters;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.report.RunRequest;
 import io.murmur.sim.run.Options;
@@ -9,14 +10,17 @@ import io.murmur.sim.run.SavedRun;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.PrintedScenario;
 import io.murmur.sim.scenario.Scenario;
+import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.signal.OperationTracer;
 import io.murmur.sim.signal.SpanSelection;
 import io.murmur.sim.signal.SwarmSignals;
 import io.murmur.sim.signal.TracingMode;
+import io.murmur.sim.sweep.Part;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +38,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
-        subcommands = {ReplayCommand.class, DecideCommand.class},
+        subcommands = {ReplayCommand.class, MergeCommand.class, DecideCommand.class},
         description =
                 "Simulates up to millions of agents in one process, running the agent's protocol code on a virtual"
                         + " network in virtual time. A seed gives the same run on any number of threads.",
@@ -85,8 +89,13 @@ public final class SimCommand implements Callable<Integer> {
     @Mixin
     ShrinkOptions shrink = new ShrinkOptions();
 
-    @Option(names = "--print-scenario", description = "Prints a scenario that documents every key, and exits.")
+    @Option(
+            names = "--print-scenario",
+            description = "Prints a scenario that documents every key, or the one that --scenario names, and exits.")
     boolean printScenario;
+
+    @Option(names = "--list-scenarios", description = "Lists the ready scenarios, and exits.")
+    boolean listScenarios;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also writes the result as JSON.")
     @Nullable
@@ -122,12 +131,14 @@ public final class SimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (printScenario) {
+        if (printScenario || listScenarios) {
             return print();
         }
         check();
         if (whatIf.isRequested()) {
-            return new WhatIf(swarm, whatIf, agents, runs, json).run(out(), err()) ? 0 : 1;
+            SweepOutput files = new SweepOutput(json, whatIf.csv, records.report);
+            Part part = whatIf.part(spec().commandLine());
+            return new WhatIf(swarm, whatIf, agents, runs, files, part).run(out(), err()) ? 0 : 1;
         }
         Scenario restored = snapshots.scenario(swarm, err());
         Scenario chosen = restored == null ? swarm.scenario(agents) : restored;
@@ -137,12 +148,22 @@ public final class SimCommand implements Callable<Integer> {
         return (model == Model.RUMOR ? rumor(chosen) : protocol(chosen)) ? 0 : 1;
     }
 
-    /** Prints the annotated scenario. Other options are rejected because the output would not reflect them. */
+    /** Prints a scenario or their list. Other options are rejected because the output would not reflect them. */
     private int print() {
-        if (spec().commandLine().getParseResult().matchedOptions().size() > 1) {
-            throw swarm.usageError("--print-scenario cannot be combined with other options");
+        String name = listScenarios ? null : swarm.scenario;
+        if (spec().commandLine().getParseResult().matchedOptions().size() > (name == null ? 1 : 2)) {
+            throw swarm.usageError(
+                    listScenarios
+                            ? "--list-scenarios cannot be combined with other options"
+                            : "--print-scenario can be combined only with --scenario");
         }
-        out().print(PrintedScenario.text());
+        if (name != null) {
+            swarm.scenario(null); // reports an unknown name
+            out().print(ControlCharacters.escapeKeepingLayout(
+                    ScenarioReader.text(name).replace("\r\n", "\n")));
+        } else {
+            out().print(listScenarios ? PrintedScenario.list() : PrintedScenario.text());
+        }
         out().flush();
         return 0;
     }
@@ -168,7 +189,12 @@ public final class SimCommand implements Callable<Integer> {
         if (snapshots.save != null) {
             files.put("--save", snapshots.save);
         }
+        if (whatIf.csv != null) {
+            files.put("--csv", whatIf.csv);
+        }
         if (json != null) {
+            Part part = whatIf.part(spec().commandLine());
+            json = part != null && Files.isDirectory(json) ? json.resolve(part.fileName()) : json;
             files.put("--json", json);
         }
         if (records.live != null && (records.live < 0 || records.live > PORT_MAX)) {

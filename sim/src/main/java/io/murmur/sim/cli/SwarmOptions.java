@@ -12,6 +12,7 @@ import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Chaos;
+import io.murmur.sim.scenario.KeyOverrides;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
@@ -89,6 +90,13 @@ final class SwarmOptions {
             description = "A scenario file, or the name of a built-in scenario: workload, faults and expectations.")
     @Nullable
     String scenario;
+
+    @Option(
+            names = "--with",
+            paramLabel = "KEY=VALUE",
+            description = "Sets a key of the scenario, such as workload.perRound=5 or faults.0.share=0.2. Repeat it, or"
+                    + " separate keys by commas. Other options, such as --loss, take precedence.")
+    String[] with = {};
 
     @Option(
             names = "--chaos",
@@ -205,12 +213,27 @@ final class SwarmOptions {
     /** Returns the scenario that the options describe. */
     Scenario scenario(@Nullable Integer agents) {
         try {
-            return scenario == null ? update(agents) : adapted(ScenarioReader.read(scenario), agents);
+            return scenario == null ? update(agents) : adapted(ScenarioReader.read(scenario, overrides()), agents);
         } catch (ScenarioException e) {
             throw usageError(e.getMessage());
         } catch (IllegalArgumentException e) {
             throw usageError((scenario == null ? "" : scenario + " with these options: ") + e.getMessage());
         }
+    }
+
+    /** Returns the values of {@code --with} by their paths. */
+    Map<String, String> overrides() {
+        Map<String, String> overrides = new LinkedHashMap<>();
+        for (String each : with.length == 0 ? with : String.join(",", with).split(",", -1)) {
+            String[] sides = each.split("=", 2);
+            if (sides.length < 2) {
+                throw usageError("--with " + each + ": expected a key and its value, such as faults.0.share=0.2");
+            }
+            if (overrides.put(KeyOverrides.path(sides[0].strip()), sides[1].strip()) != null) {
+                throw usageError("the key " + sides[0].strip() + " is set twice");
+            }
+        }
+        return overrides;
     }
 
     /** Returns the text of the scenario, or null if there is none. */
@@ -226,14 +249,14 @@ final class SwarmOptions {
                     fanout == null ? FANOUT_DEFAULT : fanout,
                     timing == null ? TimingKind.NETWORK : timing,
                     loss == null ? 0 : loss);
-            return shaped(calm);
+            return shaped(ScenarioReader.override(calm, overrides()));
         }
         Scenario update = Scenario.update(
                 agents == null ? AGENTS_DEFAULT : agents,
                 fanout == null ? FANOUT_DEFAULT : fanout,
                 timing == null ? TimingKind.LOCKSTEP : timing,
                 loss == null ? 0 : loss);
-        return shaped(update);
+        return shaped(ScenarioReader.override(update, overrides()));
     }
 
     /** Applies the options for the bootstrap, the topology, pair keys and liars. */
@@ -256,6 +279,7 @@ final class SwarmOptions {
     Map<String, String> given(@Nullable Integer agents) {
         Map<String, String> given = new LinkedHashMap<>();
         putIfSet(given, "scenario", scenario);
+        putIfSet(given, "with", with.length == 0 ? null : String.join(",", with));
         putIfSet(given, "agents", agents);
         putIfSet(given, "fanout", fanout);
         putIfSet(given, "topology", topology);
@@ -273,6 +297,7 @@ final class SwarmOptions {
     /** Fills in missing options from those of an earlier run. */
     void adopt(Map<String, String> earlier) {
         scenario = scenario == null ? earlier.get("scenario") : scenario;
+        with = with.length == 0 && earlier.containsKey("with") ? new String[] {earlier.get("with")} : with;
         fanout = fanout == null ? read(earlier, "fanout", Integer::valueOf) : fanout;
         topology = topology == null ? read(earlier, "topology", word -> Topology.valueOf(constant(word))) : topology;
         bootstrap =

@@ -2,9 +2,10 @@ package io.murmur.sim.cli;
 
 import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.report.ForecastReport;
+import io.murmur.sim.sweep.Part;
+import io.murmur.sim.sweep.Sweep;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param agents the value of {@code --agents}, or null
  * @param runs the number of runs per swarm
- * @param json the file for the JSON result, or null
+ * @param files the files for the results
+ * @param part the part of a sweep to run, or null for all of it
  */
 record WhatIf(
         SwarmOptions swarm,
         WhatIfOptions options,
         @Nullable Integer agents,
         int runs,
-        @Nullable Path json) {
+        SweepOutput files,
+        @Nullable Part part) {
     private static final int TIMES = 10;
     /** Larger swarms take minutes to simulate, so their size must be given explicitly. */
     private static final int AGENTS_QUICK = 10_000;
@@ -42,7 +45,7 @@ record WhatIf(
                 ? null
                 : new SwarmSpecFactory(swarm, options, seen == null ? source : null, seen, agents, System.getenv());
         if (options.sweep.length > 0) {
-            return new SweepRun(swarm, options, real, agents, runs, json, out, err).run();
+            return new SweepRun(sweep(real, err), files, part, swarm, out, err).run();
         }
         if (real != null && source != null) {
             SwarmSpec current = real.create(Map.of());
@@ -53,6 +56,11 @@ record WhatIf(
             forecast(source, seen == null ? Map.of("as asked", current) : variants(current), out);
         }
         return true;
+    }
+
+    private Sweep sweep(@Nullable SwarmSpecFactory real, PrintWriter err) {
+        SweepPlanner planner = new SweepPlanner(swarm, agents, runs, part == null ? Part.WHOLE : part);
+        return real == null ? planner.ofScenario(options.sweep, err) : planner.ofForecast(options.sweep, real);
     }
 
     private ObservedSwarm fetch(String api) {
@@ -84,6 +92,6 @@ record WhatIf(
         long seed = swarm.seed == null ? 1 : swarm.seed;
         List<String> leftOut = swarms.values().iterator().next().settings().leftOut();
         ForecastReport report = new ForecastReport(source, seed, runs, leftOut);
-        new ForecastRun(swarms, report, runs, json, out).run(seed, swarm.threads());
+        new ForecastRun(swarms, report, runs, files.json(), out).run(seed, swarm.threads());
     }
 }

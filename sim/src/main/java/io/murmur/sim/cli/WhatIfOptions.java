@@ -1,5 +1,6 @@
 package io.murmur.sim.cli;
 
+import io.murmur.sim.sweep.Part;
 import java.nio.file.Path;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +27,20 @@ final class WhatIfOptions {
             "--json",
             "--sweep",
             "--csv",
+            "--report",
+            "--part",
+            "--part-index",
             "--progress");
 
     /** The options that can be combined with a sweep of a scenario. */
     private static final Set<String> ALLOWED_WITH_SWEEP = Set.of(
             "--sweep",
             "--csv",
+            "--report",
+            "--part",
+            "--part-index",
             "--scenario",
+            "--with",
             "--agents",
             "--fanout",
             "--topology",
@@ -50,6 +58,8 @@ final class WhatIfOptions {
             "--progress");
 
     private static final Set<String> REQUIRE_LIKE = Set.of("--zones", "--latency", "--zone-latency");
+
+    private static final Set<String> REQUIRE_SWEEP = Set.of("--csv", "--part", "--part-index");
 
     @Option(
             names = "--like",
@@ -82,15 +92,43 @@ final class WhatIfOptions {
 
     @Option(
             names = "--sweep",
-            paramLabel = "OPTION=VALUES",
-            description = "Runs each value of an option, such as fanout=2..6 or loss=0,0.1,0.3, with --runs seeds each."
-                    + " Repeat it to run every combination. With --like, settings can be swept too, such as"
-                    + " gossip.interval=100ms,1s. With --json FILE, an interrupted sweep can be resumed.")
+            paramLabel = "NAME=VALUES",
+            description = "Runs each value of an option or of a scenario's key, such as fanout=2..6 or"
+                    + " faults.0.share=0.1,0.3, with --runs seeds each. Repeat it to run every combination. With --like,"
+                    + " it takes settings instead of keys, such as gossip.interval=100ms,1s. With --json FILE, an"
+                    + " interrupted sweep can be resumed.")
     String[] sweep = {};
 
     @Option(names = "--csv", paramLabel = "FILE", description = "With --sweep: also writes the table as CSV.")
     @Nullable
     Path csv;
+
+    @Option(
+            names = "--part",
+            paramLabel = "I/N",
+            description =
+                    "With --sweep: runs only part I of N, from 1/N to N/N, for `murmur sim merge`. Needs --json,"
+                            + " which may then be a directory. Exits with 0 once its runs have finished, whatever their outcome.")
+    @Nullable
+    String part;
+
+    @Option(
+            names = "--part-index",
+            paramLabel = "I/N",
+            description = "As --part, but I counts from 0, as the index of a Kubernetes Job does.")
+    @Nullable
+    String partIndex;
+
+    /** Returns the requested part of the sweep, or null if all of it is to run. */
+    @Nullable
+    Part part(CommandLine command) {
+        try {
+            return part != null ? Part.parse(part, 1) : partIndex != null ? Part.parse(partIndex, 0) : null;
+        } catch (IllegalArgumentException e) {
+            String option = part != null ? "--part " + part : "--part-index " + partIndex;
+            throw new ParameterException(command, option + ": " + e.getMessage(), e);
+        }
+    }
 
     /** Returns whether a forecast or sweep was requested. */
     boolean isRequested() {
@@ -107,16 +145,26 @@ final class WhatIfOptions {
             if (like == null && REQUIRE_LIKE.contains(name)) {
                 throw new ParameterException(command, name + " needs --like");
             }
+            if (sweep.length == 0 && (REQUIRE_SWEEP.contains(name) || (like != null && name.equals("--report")))) {
+                throw new ParameterException(command, name + " needs --sweep");
+            }
             if (like == null && sweep.length > 0 && !ALLOWED_WITH_SWEEP.contains(name)) {
                 throw new ParameterException(command, name + " cannot be combined with --sweep");
             }
         }
-        if (csv != null && sweep.length == 0) {
-            throw new ParameterException(command, "--csv needs --sweep");
+        checkPart(command);
+    }
+
+    private void checkPart(CommandLine command) {
+        if (part != null && partIndex != null) {
+            throw new ParameterException(command, "--part and --part-index are mutually exclusive");
         }
-        String obstacle = csv == null ? null : ResultPrinter.whyUnwritable(csv);
-        if (obstacle != null) {
-            throw new ParameterException(command, "--csv " + csv + " " + obstacle);
+        if (part(command) != null && !command.getParseResult().hasMatchedOption("--json")) {
+            throw new ParameterException(command, "a part needs --json, the file or directory for its runs");
+        }
+        if (part(command) != null && like != null && ObservedSwarm.isUrl(like)) {
+            throw new ParameterException(
+                    command, "--like URL cannot run in parts, because each would get other measurements");
         }
     }
 }

@@ -16,6 +16,6 @@ public final class ReplayLine {
 
     /** Quotes an argument for the shell if necessary. */
     public static String quoted(String word) {
-        return word.matches("[\\w./:,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w./:,=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

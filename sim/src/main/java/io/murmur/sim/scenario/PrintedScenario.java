@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Renders the output of {@code --print-scenario}: a valid scenario that documents every key and sets only defaults.
@@ -30,6 +31,25 @@ public final class PrintedScenario {
         printed.list(FaultKeys.KEY);
         printed.group(ExpectationKeys.EXPECTATIONS);
         return printed.text.toString();
+    }
+
+    /** Returns the name and a description of each ready scenario. */
+    public static String list() {
+        PrintedScenario printed = new PrintedScenario();
+        for (String name : ScenarioReader.READY) {
+            printed.text.append(name).append('\n');
+            String summary = ScenarioReader.read(name).summary().strip();
+            printed.comment(INDENT + INDENT, summary.isEmpty() ? openingComment(name) : summary);
+        }
+        return printed.text.toString();
+    }
+
+    private static String openingComment(String name) {
+        return ScenarioReader.text(name)
+                .lines()
+                .takeWhile(line -> line.startsWith("# "))
+                .map(line -> line.substring(1).strip())
+                .collect(Collectors.joining(" "));
     }
 
     private void group(KeyGroup<?> group) {

@@ -1,5 +1,7 @@
 package io.murmur.sim.scenario;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
 import java.util.Map;
 
@@ -81,12 +83,26 @@ public final class ScenarioReader {
             "tree-a-third-colludes",
             "tree-gathers-replayed");
 
+    /** The top-level keys of a scenario. */
+    public static final List<String> TOP_KEYS =
+            ScenarioKeys.ROOT.keys().stream().map(Key::name).toList();
+
     private ScenarioReader() {}
 
     /** Reads the ready scenario of that name, with or without {@code .yaml}, or else the file at that path. */
     public static Scenario read(String nameOrFile) {
+        return read(nameOrFile, Map.of());
+    }
+
+    /** Reads a scenario with other values for some keys, which are given by their {@link KeyOverrides#path}. */
+    public static Scenario read(String nameOrFile, Map<String, String> overrides) {
         ScenarioText found = ScenarioText.find("/scenarios/", nameOrFile, READY);
-        return parse(found.name(), found.name(), found.text());
+        return parse(found.name(), found.name(), found.text(), overrides);
+    }
+
+    /** Returns a scenario that has no file, with other values for some keys. */
+    public static Scenario override(Scenario base, Map<String, String> overrides) {
+        return overrides.isEmpty() ? base : parse(base.name(), "the scenario", ScenarioWriter.text(base), overrides);
     }
 
     /** Returns the source text of the scenario that {@link #read} would read. */
@@ -95,7 +111,14 @@ public final class ScenarioReader {
     }
 
     static Scenario parse(String name, String file, String text) {
-        Section root = Section.of(YamlNode.parse(file, text));
+        return parse(name, file, text, Map.of());
+    }
+
+    private static Scenario parse(String name, String file, String text, Map<String, String> overrides) {
+        String source = overrides.isEmpty()
+                ? file
+                : overrides.entrySet().stream().map(Object::toString).collect(joining(", ", file + " with ", ""));
+        Section root = Section.of(new KeyOverrides(source, overrides).applyTo(YamlNode.parse(file, text)));
         if (root.isEmpty()) {
             throw root.place().expected("at least one key, such as agents; the file is empty");
         }
@@ -103,11 +126,12 @@ public final class ScenarioReader {
             Scenario scenario = ScenarioKeys.ROOT.read(root, Map.of("name", name));
             List<String> problems = ScenarioValidator.problems(scenario, FaultKeys.byListItem(root));
             if (!problems.isEmpty()) {
-                throw new ScenarioException(file + ": " + String.join("; ", problems));
+                throw new ScenarioException(source + ": " + String.join("; ", problems));
             }
             return scenario;
         } catch (IllegalArgumentException impossible) {
-            throw new ScenarioException(file + ": expected something possible: " + impossible.getMessage(), impossible);
+            throw new ScenarioException(
+                    source + ": expected something possible: " + impossible.getMessage(), impossible);
         }
     }
 }

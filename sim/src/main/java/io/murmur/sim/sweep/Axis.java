@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A swept option and its values.
+ * A swept option or key, and its values.
  *
- * @param name the option's name, without dashes
+ * @param name the option's name without dashes, or the key's path
  * @param values distinct values
  */
 public record Axis(String name, List<String> values) {
@@ -24,7 +24,8 @@ public record Axis(String name, List<String> values) {
     public static Axis parse(String text) {
         int sign = text.indexOf('=');
         if (sign < 1 || sign == text.length() - 1) {
-            throw new IllegalArgumentException("expected an option and its values, such as fanout=2..6 or loss=0,0.1");
+            throw new IllegalArgumentException(
+                    "expected an option or key and its values, such as fanout=2..6 or loss=0,0.1");
         }
         LinkedHashSet<String> values = new LinkedHashSet<>();
         for (String part : text.substring(sign + 1).split(",", -1)) {

@@ -1,46 +1,45 @@
 package io.murmur.sim.sweep;
 
-import java.util.ArrayDeque;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.murmur.telemetry.vocabulary.Build;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Runs every combination with several seeds, as many in parallel as cores and memory allow. */
 public final class Sweep {
-    private static final double HEAP_SHARE = 0.7;
+    /** The maximum number of runs, over all combinations and parts. */
+    public static final int RUNS_MAX = 1_000_000;
 
-    private final List<SweepPoint> points = new ArrayList<>();
+    private static final double HEAP_SHARE = 0.7;
+    private static final long WRITE_INTERVAL_NANOS = 1_000_000_000L;
+
+    private final List<Combination> combinations = new ArrayList<>();
+    private final List<Run> assigned = new ArrayList<>();
     private final long seed;
     private final int runs;
-    private final int threads;
+    private final Part part;
+    private int finished;
+    private long writtenNanos = System.nanoTime() - WRITE_INTERVAL_NANOS;
 
-    /**
-     * Prepares a sweep.
-     *
-     * @param seed the first seed of each combination
-     * @param runs the number of runs per combination
-     * @param threads the total number of worker threads
-     * @param experiments creates the experiment for a combination
-     */
-    public Sweep(
-            List<Axis> axes, long seed, int runs, int threads, Function<Map<String, String>, Experiment> experiments) {
-        this.seed = seed;
-        this.runs = runs;
-        this.threads = threads;
-        for (Map<String, String> values : Axis.combinations(axes)) {
-            points.add(new SweepPoint(values, experiments.apply(values), new ArrayList<>()));
-        }
-    }
+    /** A combination of values, with its finished runs by their offset from the first seed. */
+    private record Combination(
+            Map<String, String> values, Experiment experiment, String subject, SortedMap<Integer, FinishedRun> runs) {}
 
-    /** A run that has not started yet. */
-    private record Pending(SweepPoint point, long seed) {}
+    /** One run of a combination. */
+    private record Run(Combination of, int offset) {}
 
     /** Notified after each finished run. */
     @FunctionalInterface
@@ -48,43 +47,69 @@ public final class Sweep {
         void finished(int done, int all);
     }
 
-    /** Returns a snapshot of all combinations and their finished runs. */
-    public synchronized List<SweepPoint> points() {
-        return points.stream()
-                .map(point -> new SweepPoint(point.values(), point.experiment(), List.copyOf(point.runs())))
-                .toList();
+    /**
+     * Prepares a sweep. It creates the experiments of all parts, so each part rejects an invalid combination.
+     *
+     * @param seed the first seed of each combination
+     * @param runs the number of runs per combination
+     * @param part the part to run
+     * @param experiments creates the experiment for a combination
+     */
+    public Sweep(
+            List<Axis> axes, long seed, int runs, Part part, Function<Map<String, String>, Experiment> experiments) {
+        this.seed = seed;
+        this.runs = runs;
+        this.part = part;
+        for (Map<String, String> values : Axis.combinations(axes)) {
+            Experiment experiment = experiments.apply(values);
+            String description = Build.VERSION + " " + BuildFingerprint.CHECKSUM + " " + experiment.subject();
+            String subject = UUID.nameUUIDFromBytes(description.getBytes(UTF_8)).toString();
+            combinations.add(new Combination(values, experiment, subject, new TreeMap<>()));
+        }
+        assign();
     }
 
-    /** Writes the file under this sweep's lock, because finishing runs also write it. */
-    public synchronized void write(SweepFile file) {
-        file.write();
-    }
-
-    /** Returns the total number of runs. */
-    public int size() {
-        return points.size() * runs;
-    }
-
-    /** Restores finished runs from a file. Returns how many belong to this sweep. */
-    public int resume(SweepFile file) {
-        int restored = 0;
-        for (SweepPoint point : points) {
-            for (long each = seed; each < seed + runs; each++) {
-                FinishedRun run = file.find(point.subject(), each);
-                if (run != null) {
-                    point.runs().add(run);
-                    restored++;
+    /** Deals the runs to the parts in order of size, so that each part gets its share of large and small ones. */
+    private void assign() {
+        List<Combination> bySize = new ArrayList<>(combinations);
+        bySize.sort(Comparator.comparingLong(each -> each.experiment.bytes()));
+        long position = 0;
+        for (Combination combination : bySize) {
+            for (int offset = 0; offset < runs; offset++) {
+                if (part.has(position++)) {
+                    assigned.add(new Run(combination, offset));
                 }
             }
         }
-        return restored;
+        // Seed by seed, so that an interrupted sweep covers every combination.
+        assigned.sort(Comparator.comparingInt(Run::offset));
     }
 
-    /** Runs the missing simulations, adding each to the file as it finishes. */
-    public void run(SweepFile file, Listener listener) {
-        Deque<Pending> pending = pending();
+    /** Returns a snapshot of all combinations and their finished runs. */
+    public synchronized SweepResult result() {
+        List<SweepPoint> points = combinations.stream()
+                .map(each -> new SweepPoint(each.values, each.subject, List.copyOf(each.runs.values())))
+                .toList();
+        return new SweepResult(Build.VERSION, BuildFingerprint.CHECKSUM, seed, runs, part, points);
+    }
+
+    /** Restores finished runs from a file. Returns how many belong to this part of this sweep. */
+    public synchronized int resume(SweepFile file) {
+        for (Run run : assigned) {
+            FinishedRun stored = file.find(run.of.subject, seed + run.offset);
+            if (stored != null && run.of.runs.put(run.offset, stored) == null) {
+                finished++;
+            }
+        }
+        return finished;
+    }
+
+    /** Runs the missing simulations on {@code threads} threads in all. Rewrites the file at most once a second. */
+    public void run(SweepFile file, int threads, Listener listener) {
+        Queue<Run> pending = new ConcurrentLinkedQueue<>();
+        assigned.stream().filter(run -> !run.of.runs.containsKey(run.offset)).forEach(pending::add);
         long largest = pending.stream()
-                .mapToLong(each -> each.point.experiment().bytes())
+                .mapToLong(run -> run.of.experiment.bytes())
                 .max()
                 .orElse(1);
         long capacity = (long) (HEAP_SHARE * Runtime.getRuntime().maxMemory() / largest);
@@ -97,52 +122,28 @@ public final class Sweep {
             }
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
         } catch (CompletionException failed) {
+            file.write(result());
             throw new IllegalStateException("a run failed: " + failed.getCause(), failed.getCause());
         }
     }
 
-    /** Returns the missing runs, ordered by seed so that partial results cover every combination. */
-    private Deque<Pending> pending() {
-        Deque<Pending> pending = new ArrayDeque<>();
-        for (long each = seed; each < seed + runs; each++) {
-            for (SweepPoint point : points) {
-                long wanted = each;
-                if (point.runs().stream().noneMatch(run -> run.seed() == wanted)) {
-                    pending.add(new Pending(point, each));
-                }
-            }
-        }
-        return pending;
-    }
-
-    private void work(Deque<Pending> pending, int threadsOfRun, SweepFile file, Listener listener) {
-        for (Pending next = next(pending); next != null; next = next(pending)) {
-            Map<String, Double> figures = figures(pending, next, threadsOfRun);
-            synchronized (this) {
-                FinishedRun run = new FinishedRun(next.point.subject(), next.seed, figures);
-                next.point.runs().add(run);
-                file.add(run);
-                listener.finished(
-                        points.stream().mapToInt(point -> point.runs().size()).sum(), size());
-            }
-        }
-    }
-
-    /** Runs one simulation. A failure cancels all pending runs. */
-    private static Map<String, Double> figures(Deque<Pending> pending, Pending run, int threads) {
+    /** Takes runs until none is left. A failure cancels all pending runs. */
+    private void work(Queue<Run> pending, int threads, SweepFile file, Listener listener) {
         try {
-            return run.point.experiment().run(run.seed, threads);
-        } catch (RuntimeException | Error failure) {
-            synchronized (pending) {
-                pending.clear();
+            for (Run next = pending.poll(); next != null; next = pending.poll()) {
+                finish(next, next.of.experiment.run(seed + next.offset, threads), file, listener);
             }
-            throw failure;
+        } finally {
+            pending.clear();
         }
     }
 
-    private static @Nullable Pending next(Deque<Pending> pending) {
-        synchronized (pending) {
-            return pending.poll();
+    private synchronized void finish(Run run, Map<String, Double> figures, SweepFile file, Listener listener) {
+        run.of.runs.put(run.offset, new FinishedRun(run.of.subject, seed + run.offset, figures));
+        if (System.nanoTime() - writtenNanos > WRITE_INTERVAL_NANOS) {
+            file.write(result());
+            writtenNanos = System.nanoTime();
         }
+        listener.finished(++finished, assigned.size());
     }
 }

@@ -1,28 +1,20 @@
 package io.murmur.sim.sweep;
 
-import io.murmur.telemetry.vocabulary.Build;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /**
  * A combination of values and its finished runs.
  *
- * @param values the values by option name
+ * @param values the values by the name of their axis
+ * @param subject a hash of the build and of everything else that determines the outcome, except the seed
+ * @param runs in the order of their seeds, because a floating-point sum depends on the order
  */
-public record SweepPoint(Map<String, String> values, Experiment experiment, List<FinishedRun> runs) {
+public record SweepPoint(Map<String, String> values, String subject, List<FinishedRun> runs) {
     /** The name of the figure that is 1 if a run passed, and 0 otherwise. */
     public static final String HELD = "held";
-
-    /** Returns a hash of the build and of everything else that determines the outcome, except the seed. */
-    String subject() {
-        String description = Build.VERSION + " " + BuildFingerprint.CHECKSUM + " " + experiment.subject();
-        return UUID.nameUUIDFromBytes(description.getBytes(StandardCharsets.UTF_8))
-                .toString();
-    }
 
     /** Returns the estimate of each figure that at least one run has. */
     public Map<String, Estimate> estimates() {

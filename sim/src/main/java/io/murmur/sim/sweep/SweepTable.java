@@ -1,9 +1,11 @@
 package io.murmur.sim.sweep;
 
+import io.murmur.config.text.ControlCharacters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats a sweep as text or CSV, with one row per combination. */
 public final class SweepTable {
+    /** Explains the cells. */
+    public static final String LEGEND =
+            "Values are means over the runs; ± or brackets give the 95 % confidence interval.";
+
+    private static final int DECIMALS_MAX = 12;
+
     private final List<SweepPoint> points;
     private final List<String> options;
     private final Set<String> figures = new LinkedHashSet<>();
@@ -28,20 +36,8 @@ public final class SweepTable {
 
     /** Returns the human-readable table, with a mean and its confidence interval in each cell. */
     public String text() {
-        List<List<String>> rows = new ArrayList<>();
-        List<String> head = new ArrayList<>(options);
-        head.add("runs");
-        head.addAll(figures);
-        rows.add(head);
-        for (SweepPoint point : points) {
-            List<String> row = new ArrayList<>(point.values().values());
-            row.add(Integer.toString(point.runs().size()));
-            Map<String, Estimate> estimates = point.estimates();
-            figures.forEach(
-                    figure -> row.add(cell(estimates.get(figure), point.runs().size())));
-            rows.add(row);
-        }
-        int[] widths = IntStream.range(0, head.size())
+        List<List<String>> rows = rows();
+        int[] widths = IntStream.range(0, rows.getFirst().size())
                 .map(column -> rows.stream()
                         .mapToInt(row -> row.get(column).length())
                         .max()
@@ -55,33 +51,61 @@ public final class SweepTable {
                 .collect(Collectors.joining(System.lineSeparator(), "", System.lineSeparator()));
     }
 
-    private static String cell(@Nullable Estimate estimate, int runs) {
+    /** Returns the cells, after a row of headings. Control characters are escaped. */
+    List<List<String>> rows() {
+        List<List<String>> rows = new ArrayList<>();
+        List<String> head = new ArrayList<>(options);
+        head.add("runs");
+        head.addAll(figures);
+        rows.add(head);
+        for (SweepPoint point : points) {
+            List<String> row = new ArrayList<>(point.values().values());
+            row.add(Integer.toString(point.runs().size()));
+            Map<String, Estimate> estimates = point.estimates();
+            figures.forEach(
+                    figure -> row.add(cell(estimates.get(figure), point.runs().size())));
+            rows.add(row);
+        }
+        return rows.stream()
+                .map(row -> row.stream().map(ControlCharacters::escape).toList())
+                .toList();
+    }
+
+    /** Returns the names of all figures, in the order of their columns. */
+    Set<String> figures() {
+        return figures;
+    }
+
+    static String cell(@Nullable Estimate estimate, int runs) {
         if (estimate == null) {
             return runs == 0 ? "" : "never";
         }
-        String mean = number(estimate.mean());
+        String mean = number(estimate.mean(), estimate);
         String bounds = !estimate.isBounded()
                 ? ""
                 : estimate.isSymmetric()
-                        ? " ± " + number(estimate.high() - estimate.mean())
-                        : " (" + number(estimate.low()) + " to " + number(estimate.high()) + ")";
+                        ? " ± " + number(estimate.high() - estimate.mean(), estimate)
+                        : " (" + number(estimate.low(), estimate) + " to " + number(estimate.high(), estimate) + ")";
         return mean + bounds + (estimate.runs() < runs ? " (" + estimate.runs() + " runs)" : "");
     }
 
-    private static String number(double value) {
-        return String.format(Locale.ROOT, value < 1_000 ? "%.2f" : "%,.0f", value);
+    /** Formats one number of an estimate, with enough decimals that a small mean does not appear as zero. */
+    private static String number(double value, Estimate estimate) {
+        double mean = Math.abs(estimate.mean());
+        int decimals = mean > 0 && mean < 0.01 ? Math.min(DECIMALS_MAX, 2 + (int) -Math.log10(mean)) : 2;
+        return String.format(Locale.ROOT, Math.abs(value) < 1_000 ? "%." + decimals + "f" : "%,.0f", value);
     }
 
     /** Writes the table as CSV. Each figure has four columns: runs, mean, and lower and upper bound. */
     public void write(Path file) throws IOException {
-        StringBuilder text = new StringBuilder(String.join(",", options)).append(",runs");
+        StringBuilder text = new StringBuilder(fields(options)).append(",runs");
         figures.forEach(figure -> {
             String name = figure.replace(' ', '_');
-            text.append(String.format(",%s_runs,%s_mean,%s_low,%s_high", name, name, name, name));
+            text.append(',').append(fields(List.of(name + "_runs", name + "_mean", name + "_low", name + "_high")));
         });
         text.append('\n');
         for (SweepPoint point : points) {
-            text.append(String.join(",", point.values().values()))
+            text.append(fields(point.values().values()))
                     .append(',')
                     .append(point.runs().size());
             Map<String, Estimate> estimates = point.estimates();
@@ -89,6 +113,13 @@ public final class SweepTable {
             text.append('\n');
         }
         Files.writeString(file, text);
+    }
+
+    /** Joins fields, quoting them as RFC 4180 requires. */
+    private static String fields(Collection<String> texts) {
+        return texts.stream()
+                .map(text -> text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"')
+                .collect(Collectors.joining(","));
     }
 
     private static String columns(@Nullable Estimate estimate) {

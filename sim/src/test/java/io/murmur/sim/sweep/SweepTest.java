@@ -46,7 +46,7 @@ class SweepTest {
                 List.of(Axis.parse(values)),
                 1,
                 runs,
-                2,
+                Part.WHOLE,
                 point -> new Sum(Integer.parseInt(point.getOrDefault("value", "")), ran));
     }
 
@@ -70,16 +70,18 @@ class SweepTest {
     void aResumedSweepSkipsFinishedRuns(@TempDir Path directory) throws IOException {
         Path json = directory.resolve("sweep.json");
         SweepFile before = SweepFile.open(json);
-        sweep("value=1..2", 3).run(before, (done, all) -> {});
-        before.write();
+        Sweep smaller = sweep("value=1..2", 3);
+        smaller.run(before, 2, (done, all) -> {});
+        before.write(smaller.result());
         ran.clear();
 
         Sweep larger = sweep("value=1..3", 4);
         SweepFile after = SweepFile.open(json);
         assertEquals(6, larger.resume(after));
-        larger.run(after, (done, all) -> {});
+        larger.run(after, 2, (done, all) -> {});
         assertEquals(Set.of("1/4", "2/4", "3/1", "3/2", "3/3", "3/4"), ran);
-        assertTrue(larger.points().stream().allMatch(point -> point.runs().size() == 4));
+        assertTrue(
+                larger.result().points().stream().allMatch(point -> point.runs().size() == 4));
     }
 
     @Test
@@ -91,13 +93,43 @@ class SweepTest {
     }
 
     @Test
+    void aFileWithoutAChecksumKeepsItsRuns(@TempDir Path directory) throws IOException {
+        Path json = Files.writeString(directory.resolve("old.json"), """
+                {"version": "0.2.0", "points": [], "finished": [{"subject": "a", "seed": 1, "figures": {"held": 1.0}}]}
+                """);
+        SweepFile.open(json).write(sweep("value=1", 1).result());
+        assertEquals(
+                new FinishedRun("a", 1, Map.of("held", 1.0)),
+                SweepFile.open(json).find("a", 1));
+    }
+
+    @Test
+    void namesAndValuesStayText(@TempDir Path directory) throws IOException {
+        FinishedRun run = new FinishedRun("a", 1, Map.of("<b>,\u001b", 0.00042));
+        List<SweepPoint> points = List.of(new SweepPoint(Map.of("key", "\"<i>"), "a", List.of(run)));
+        SweepTable table = new SweepTable(points);
+        assertEquals(
+                List.of("key", "runs", "<b>,\\u001b", "\"<i>", "1", "0.00042"),
+                List.of(table.text().strip().split("\\s+")));
+
+        table.write(directory.resolve("csv"));
+        List<String> rows = Files.readAllLines(directory.resolve("csv"));
+        assertTrue(rows.getFirst().startsWith("key,runs,\"<b>,\u001b_runs\","), rows::toString);
+        assertEquals("\"\"\"<i>\",1,1,4.2E-4,,", rows.getLast());
+
+        SweepReport.write(new SweepResult("<u>", "0", 1, 1, Part.WHOLE, points), directory.resolve("html"));
+        String page = Files.readString(directory.resolve("html"));
+        assertTrue(page.contains("<h2>&lt;b>") && !page.matches("(?s).*<[biu]>.*"), page);
+    }
+
+    @Test
     void runsWithoutAFigureAreNotInItsMean() throws IOException {
         Sweep sweep = sweep("value=1", 4);
-        sweep.run(SweepFile.open(null), (done, all) -> {});
-        Estimate sum = sweep.points().getFirst().estimates().get("sum");
+        sweep.run(SweepFile.open(null), 2, (done, all) -> {});
+        Estimate sum = sweep.result().points().getFirst().estimates().get("sum");
         assertEquals(3, sum == null ? 0 : sum.runs()); // 2, 4 and 5, but not 3
         assertEquals(11.0 / 3, sum == null ? 0 : sum.mean(), 1e-9);
-        assertTrue(new SweepTable(sweep.points()).text().contains("(3 runs)"));
+        assertTrue(new SweepTable(sweep.result().points()).text().contains("(3 runs)"));
     }
 
     /** The interval of these three values follows from a t table: 4 ± 4.303 * 2 / sqrt(3). */
