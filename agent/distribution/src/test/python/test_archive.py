@@ -1,13 +1,27 @@
 """The archive with every optional part enabled, to catch classes or modules missing from its jar and runtime."""
 
 import json
+import re
 import subprocess
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import ClassVar
 
-from support import MODULE, Word, WorkspaceTest, built, certificate, program, request, run, swarm_key, until, write
+from support import (
+    MODULE,
+    Word,
+    WorkspaceTest,
+    built,
+    certificate,
+    program,
+    request,
+    run,
+    stop,
+    swarm_key,
+    until,
+    write,
+)
 
 ADA = "https://127.0.0.1:18947"
 BEN = "https://127.0.0.1:18957"
@@ -281,6 +295,14 @@ class ArchiveTest(WorkspaceTest):
         message = run(self.launcher, "agent", *options, env={"MURMUR_SECURITY_KEYS": swarm_key()}, code=2)
         self.assertIn("agent.mv", message)
         self.assertNotIn("\tat ", message)
+
+    def test_a_local_swarm_starts_and_deletes_its_data(self) -> None:
+        dev = self.start("dev", self.launcher, "dev", "2", "--port", "0", "--json")
+        (line,) = until(lambda: re.findall(r"(?m)^\{.*\}\n", Path("dev.log").read_text()))
+        swarm = json.loads(line)
+        run(self.launcher, "ledger", "put", "colour", "red", "--api", swarm["agents"][1]["api"])
+        self.assertEqual(0, stop(dev))
+        self.assertFalse(Path(swarm["directory"]).exists())
 
     def test_the_simulator_saves_and_resumes_a_swarm(self) -> None:
         self.murmur("sim", "--agents", "20", "--save", "swarm.murmur", "--save-at", "2")

@@ -76,8 +76,8 @@ public final class DevCommand implements Callable<Integer> {
             FutureTask<SwarmDocument> start = new FutureTask<>(swarm::start);
             Runnable stop = () -> {
                 console.setLevel(Level.OFF); // agents that stop together report each other as failed
-                start.cancel(false);
                 swarm.close();
+                start.cancel(true);
             };
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 if (!ending.getAndSet(true)) {

@@ -67,6 +67,7 @@ final class DevSwarm implements AutoCloseable {
         SecureRandom random = new SecureRandom();
         this.authority = new Authority(OwnerKey.generate(random, new Hasher()), InstantSource.system(), random);
         this.agents = new LocalAgents("murmur-dev");
+        Files.writeString(authorityFile(), authority.publicKeys());
     }
 
     /** Returns what {@link #start} is waiting for. */
@@ -80,7 +81,6 @@ final class DevSwarm implements AutoCloseable {
 
     /** Starts the agents, and blocks without a timeout until every feature works at each of them. */
     SwarmDocument start() throws IOException, InterruptedException {
-        Files.writeString(authorityFile(), authority.publicKeys());
         List<Passport> passports = new ArrayList<>();
         for (String name : names) {
             waitingFor = name + " to start";

@@ -158,6 +158,7 @@ class LauncherTest {
         }
         assertTrue(launched(root, "demo exchange", Map.of("MURMUR_JAVA_OPTS", "-Xmx200m"))
                 .contains("-Xms50m"));
+        assertTrue(launched(root, "dev", Map.of("MURMUR_JAVA_OPTS", "-Xmx80m")).contains("-Xms10m"));
     }
 
     @Test

@@ -25,6 +25,10 @@ record Listing(String title, List<Command> commands) {
         boolean lasts() {
             return line.startsWith("./murmur agent") && !line.contains("-config");
         }
+
+        boolean startsDevSwarm() {
+            return line.matches("\\./murmur dev( .*)?");
+        }
     }
 
     /** The parts of a page that have commands. */

@@ -30,21 +30,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Does what a page says, in a folder of its own: copies each command into a shell, and leaves agents running until the next part
  * begins. Only the ports differ from the page's, because other agents may run on this machine.
  */
 final class Newcomer implements AutoCloseable {
-    private static final Pattern PORT = Pattern.compile("\\b79[0-9][67]\\b");
+    private static final Pattern PORT = Pattern.compile("\\b79([0-9][67]|4[89]|5[01])\\b");
     private static final Pattern API = Pattern.compile("API at (http://\\S+)\\s");
     private static final Pattern NODE = Pattern.compile("  (leader|deputy)");
+    private static final Pattern DEV_API = Pattern.compile("(?m)^[a-z]+ +http://127\\.0\\.0\\.1:([0-9]+)");
+    private static final int DEV_PORT = 7947;
     private static final long PATIENCE_SECONDS = 60;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Path folder;
     private final Map<String, String> ports = new LinkedHashMap<>();
     private final List<Agent> agents = new ArrayList<>();
+    private @Nullable Process devSwarm;
 
     /** An agent that runs in the background, as if in a terminal of its own. */
     private record Agent(Process process, Path log, boolean inTree) {}
@@ -74,7 +78,9 @@ final class Newcomer implements AutoCloseable {
         stopAgents();
         Map<String, String> printed = new LinkedHashMap<>();
         for (Listing.Command command : part.commands()) {
-            if (command.lasts() && !command.elsewhere()) {
+            if (command.startsDevSwarm()) {
+                startDevSwarm(command.line());
+            } else if (command.lasts() && !command.elsewhere()) {
                 startAgent(command.line());
             } else {
                 awaitAgents();
@@ -103,6 +109,20 @@ final class Newcomer implements AutoCloseable {
     private void startAgent(String line) throws IOException {
         Path log = Files.createTempFile(folder, "agent", ".log");
         agents.add(new Agent(shell("exec " + line, log), log, line.contains("--topology hierarchical")));
+    }
+
+    /** Waits for the swarm's addresses, which then stand for the page's consecutive ports. */
+    private void startDevSwarm(String line) throws IOException {
+        Path log = Files.createTempFile(folder, "dev", ".log");
+        Process process = shell("export JDK_JAVA_OPTIONS=-Djava.io.tmpdir=.; exec " + line + " --port 0", log);
+        devSwarm = process;
+        String printed = Eventually.read(
+                () -> Files.readString(log), text -> text.contains("The swarm is ready") || !process.isAlive());
+        assertTrue(process.isAlive(), printed);
+        Matcher api = DEV_API.matcher(printed);
+        for (int port = DEV_PORT; api.find(); port++) {
+            ports.put(String.valueOf(port), api.group(1));
+        }
     }
 
     /** Waits until all agents are ready members of the swarm, and have the same entries. */
@@ -180,6 +200,12 @@ final class Newcomer implements AutoCloseable {
     }
 
     private void stopAgents() throws InterruptedException {
+        if (devSwarm != null) {
+            devSwarm.destroy();
+            assertEquals(0, devSwarm.waitFor());
+            devSwarm = null;
+            ports.clear();
+        }
         agents.forEach(agent -> agent.process.destroy());
         for (Agent agent : agents) {
             if (!agent.process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -192,6 +218,9 @@ final class Newcomer implements AutoCloseable {
     @Override
     public void close() {
         http.close();
+        if (devSwarm != null) {
+            devSwarm.destroyForcibly();
+        }
         agents.forEach(agent -> agent.process.destroyForcibly());
     }
 }

@@ -24,20 +24,23 @@ public final class Launched {
      */
     public static Program start(Path folder, String name, Map<String, String> settings, String... options)
             throws IOException {
+        List<String> command = murmur(List.of(), "agent", "--name", name);
+        command.addAll(List.of(options));
+        return Program.start(name, folder, command, settings);
+    }
+
+    /** Returns the command line of a JVM that runs {@code murmur}. */
+    public static List<String> murmur(List<String> jvmOptions, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                classPath(),
-                Main.class.getName(),
-                "agent",
-                "--name",
-                name));
-        command.addAll(List.of(options));
-        return Program.start(name, folder, command, settings);
+                "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", classPath(), Main.class.getName()));
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     private static String classPath() {

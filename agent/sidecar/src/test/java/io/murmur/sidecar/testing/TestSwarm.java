@@ -7,30 +7,23 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
-import io.murmur.config.TreeConfig;
 import io.murmur.config.text.ConfigException;
-import io.murmur.hierarchical.gather.query.MemberFilter;
-import io.murmur.hierarchical.gather.query.TallyQuery;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.node.Counted;
+import io.murmur.sidecar.demo.TreeCheck;
 import io.murmur.sidecar.node.Observer;
-import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Real agents in this JVM that share a key. Unless a test overrides it, each binds free loopback ports and joins the first. */
@@ -130,7 +123,7 @@ public final class TestSwarm implements AutoCloseable {
             start(config(TREE, placement, yaml.apply(i)), observer.apply(i));
         }
         awaitTree();
-        Eventually.until(() -> isCounted() && groups().stream().allMatch(group -> agree(group, Scope.GROUP)));
+        Eventually.until(() -> new TreeCheck(all()).isCounted() && groups().stream().allMatch(group -> agree(group, Scope.GROUP)));
         return agents();
     }
 
@@ -142,50 +135,18 @@ public final class TestSwarm implements AutoCloseable {
         return joining(groups.size() < count ? Collections.max(groups, bySize) : Collections.min(groups, bySize));
     }
 
-    /** Returns whether the leaders' periodic reports, which lag behind gathers, include all agents. */
-    private boolean isCounted() {
-        return agents.getFirst().node().count().join() instanceof Counted.Answered(var headcount)
-                && !headcount.partial()
-                && headcount.summary().live() == size();
-    }
-
     public List<Sidecar> startTree(int size, String yaml) {
         return startTree(size, _ -> yaml);
     }
 
     /** Blocks until every group has a leader, none is due to split or merge, and every agent can gather all agents. */
     public void awaitTree() {
-        Eventually.until(() -> all().stream().allMatch(this::seesWholeTree) && !isMergeDue());
-    }
-
-    private boolean isMergeDue() {
-        int[] sizes = groups().stream().mapToInt(List::size).sorted().toArray();
-        TreeConfig tree = all().getFirst().node().config().tree();
-        return sizes.length > 1 && sizes[0] < tree.groupMin() && sizes[0] + sizes[1] <= tree.groupMax();
-    }
-
-    private boolean seesWholeTree(Sidecar agent) {
-        View view = agent.node().view();
-        if (view.tree() == null
-                || view.tree().cutOff()
-                || view.roster().live() > agent.node().config().tree().groupMax()) {
-            return false;
-        }
-        var all = agent.node()
-                .gathers()
-                .start(new TallyQuery(MemberFilter.ALL, TallyQuery.By.STATUS), Duration.ofSeconds(1))
-                .join();
-        return !all.partial() && all.coverage().agents() == size();
+        Eventually.until(() -> new TreeCheck(all()).isSettled());
     }
 
     /** Returns the running agents by group. */
     public List<List<Sidecar>> groups() {
-        return List.copyOf(all().stream()
-                .collect(Collectors.groupingBy(
-                        agent -> agent.node().gathers().group().join().group(),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values());
+        return new TreeCheck(all()).groups();
     }
 
     private long ownAgents(List<Sidecar> group) {
