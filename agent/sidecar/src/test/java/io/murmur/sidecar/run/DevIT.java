@@ -61,9 +61,12 @@ class DevIT {
             assertEquals("red", at(apis.getFirst(), "ledger", "get", "colour"));
             var _ = Eventually.read(
                     () -> at(apis.getLast(), "service", "find", "murmur-api"),
-                    text -> apis.stream().allMatch(api -> text.contains(URI.create(api).getAuthority())));
+                    text -> apis.stream()
+                            .allMatch(api -> text.contains(URI.create(api).getAuthority())));
             dev.awaitOk(URI.create(apis.getFirst() + "/ui/"));
-            decide(apis.subList(0, swarm.get("quorum").asInt()), swarm.get("authority").asText());
+            decide(
+                    apis.subList(0, swarm.get("quorum").asInt()),
+                    swarm.get("authority").asText());
 
             dev.stop();
             assertEquals(0, dev.awaitExit(), dev.log());
@@ -87,8 +90,9 @@ class DevIT {
     @Test
     void aSignalDuringTheStartLeavesNothingBehind() throws Exception {
         try (Program dev = start("26")) {
-            dev.await("the first agent", () -> temporaryFiles().stream()
-                    .anyMatch(directory -> Files.exists(directory.resolve("ada"))));
+            dev.await(
+                    "the first agent",
+                    () -> temporaryFiles().stream().anyMatch(directory -> Files.exists(directory.resolve("ada"))));
             dev.stop();
             assertEquals(0, dev.awaitExit(), dev.log());
             assertEquals(List.of(), temporaryFiles());

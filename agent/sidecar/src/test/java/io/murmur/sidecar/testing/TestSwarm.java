@@ -123,7 +123,8 @@ public final class TestSwarm implements AutoCloseable {
             start(config(TREE, placement, yaml.apply(i)), observer.apply(i));
         }
         awaitTree();
-        Eventually.until(() -> new TreeCheck(all()).isCounted() && groups().stream().allMatch(group -> agree(group, Scope.GROUP)));
+        Eventually.until(() ->
+                new TreeCheck(all()).isCounted() && groups().stream().allMatch(group -> agree(group, Scope.GROUP)));
         return agents();
     }
 
