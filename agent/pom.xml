@@ -23,6 +23,7 @@
     <module>bls</module>
     <module>ledger</module>
     <module>sidecar</module>
+    <module>embedded</module>
     <module>client</module>
   </modules>
 

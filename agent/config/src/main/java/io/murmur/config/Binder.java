@@ -53,6 +53,7 @@ final class Binder {
         Object[] values = new Object[components.length];
         Mark overridden = mapping.at();
         int before = problems.size();
+        boolean isSet = false;
         for (int i = 0; i < components.length; i++) {
             String child = childPath(path, components[i].getName());
             written[i] = component(components[i], defaults, mapping, child);
@@ -63,8 +64,10 @@ final class Binder {
                 overridden = new Mark(given.source(), 0, 0);
                 values[i] = override(components[i].getType(), written[i], new Scalar(given.text(), overridden), child);
             }
+            isSet |= differs(values[i], Records.get(components[i], defaults));
         }
-        if (problems.size() > before) {
+        // A reflective constructor call generates classes, so a section that nothing sets is not rebuilt.
+        if (problems.size() > before || !isSet) {
             return defaults;
         }
         // Validated only now, because a setting in the file may need one that a variable gives.
@@ -75,6 +78,11 @@ final class Binder {
             return reject(
                     defaults, message.equals(problem(defaults, written)) ? mapping.at() : overridden, path, message);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a value that nothing sets is the default itself
+    private static boolean differs(Object value, Object fallback) {
+        return value instanceof Record ? value != fallback : !value.equals(fallback);
     }
 
     private static String problem(Record defaults, Object[] values) {

@@ -40,10 +40,12 @@ public final class ConfigReader {
     private static final Pattern SERVICE = Pattern.compile(
             "MURMUR_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
+    private final Config defaults;
     private final Map<String, Setting> options;
     private final Map<String, String> environment;
 
-    private ConfigReader(Map<String, Setting> options, Map<String, String> environment) {
+    private ConfigReader(Config defaults, Map<String, Setting> options, Map<String, String> environment) {
+        this.defaults = defaults;
         this.options = options;
         this.environment = environment;
     }
@@ -80,21 +82,32 @@ public final class ConfigReader {
     public static Config read(
             String name, String document, Map<String, Setting> options, Map<String, String> environment)
             throws ConfigException {
+        return new ConfigReader(Config.DEFAULT, options, environment).parse(name, document);
+    }
+
+    /**
+     * Applies a file and then options to other defaults, and ignores the environment. Without a file, the YAML parser
+     * is not loaded.
+     */
+    public static Config read(Config defaults, @Nullable Path file, Map<String, Setting> options)
+            throws ConfigException {
+        ConfigReader reader = new ConfigReader(defaults, options, Map.of());
+        return file == null
+                ? reader.bind(new Yaml.Mapping(Map.of(), new Yaml.Mark("settings", 0, 0)))
+                : reader.parse(file.toString(), TextFile.read(file));
+    }
+
+    private Config parse(String name, String document) throws ConfigException {
         try {
-            return new ConfigReader(options, environment).bind(new YamlReader(name).read(document));
+            return bind(new YamlReader(name).read(document));
         } catch (ConfigException e) {
             throw new ConfigException(LookalikeSpaces.explain(name, document, e.problems()));
         }
     }
 
-    /** Reads options alone, without loading the YAML parser. Errors about several of them refer to {@code name}. */
-    public static Config read(String name, Map<String, Setting> options) throws ConfigException {
-        return new ConfigReader(options, Map.of()).bind(new Yaml.Mapping(Map.of(), new Yaml.Mark(name, 0, 0)));
-    }
-
     private Config bind(Yaml document) throws ConfigException {
         Binder binder = new Binder(this::findOverride);
-        Config config = binder.bind(Config.DEFAULT, document, "");
+        Config config = binder.bind(defaults, document, "");
         if (!binder.problems().isEmpty()) {
             throw new ConfigException(binder.problems());
         }
@@ -148,6 +161,9 @@ public final class ConfigReader {
     }
 
     private @Nullable Setting findOverride(String path) {
+        if (environment.isEmpty()) {
+            return options.get(path);
+        }
         String variable = variable(path);
         String text = environment.get(variable);
         return options.containsKey(path) ? options.get(path) : text == null ? null : new Setting(variable, text);

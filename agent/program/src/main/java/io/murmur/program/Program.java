@@ -17,7 +17,7 @@ package io.murmur.program;
  *
  * <p>The class must be public, with a public constructor that takes {@link Settings} or nothing.
  *
- * <p>The callbacks of one instance never overlap. They run on the agent's thread, so they must not block. A callback
+ * <p>The callbacks of one instance never overlap. They should not block, because that delays all others. A callback
  * that throws stops the program. A simulation is repeatable if the program takes time and random numbers only from its
  * {@link Context}, and has no mutable static state.
  */

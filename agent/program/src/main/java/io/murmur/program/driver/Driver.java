@@ -26,6 +26,7 @@ import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +170,20 @@ public final class Driver {
         }
         callback = "call";
         run(nowNanos, Long.MIN_VALUE, action);
+    }
+
+    /**
+     * Runs one operation of a callback that the host has moved to another thread. It causes no callback and arms no
+     * timer, so the host must follow up with {@link #call}. An exception goes to the caller, and stops nothing.
+     */
+    public <T extends @Nullable Object> T apply(long nowNanos, Function<Context, T> operation) {
+        context.nowNanos = nowNanos;
+        context.active = true;
+        try {
+            return operation.apply(context);
+        } finally {
+            context.active = false;
+        }
     }
 
     /** Returns whether the program has started, has not thrown, and its agent has not left. */

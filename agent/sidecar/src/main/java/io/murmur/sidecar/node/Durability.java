@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Enforces the configured durability: whether a write is synced before it is acknowledged, and whether writes are
  * rejected while the disk fails.
  */
-final class Durability {
+public final class Durability {
     /** Shorter than a client's timeout, so that the client learns that the disk is the cause. */
     private static final long TIMEOUT_SECONDS = 4;
 
@@ -36,8 +36,7 @@ final class Durability {
     }
 
     /** Returns the reason for rejecting writes, or null if they are accepted. */
-    @Nullable
-    NotPersistedException rejection() {
+    public @Nullable NotPersistedException rejection() {
         String reason = troubles.reason(Trouble.STORE);
         boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
         return fails ? new NotPersistedException("The write was rejected. " + reason) : null;
@@ -53,7 +52,7 @@ final class Durability {
     }
 
     /** Completes with an outcome once everything written so far is as durable as the configuration requires. */
-    <T> CompletableFuture<T> synced(T outcome) {
+    public <T> CompletableFuture<T> synced(T outcome) {
         if (settings.sync() != Sync.ALWAYS) {
             return CompletableFuture.completedFuture(outcome);
         }

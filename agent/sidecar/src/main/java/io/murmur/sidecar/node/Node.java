@@ -214,6 +214,10 @@ public final class Node implements AutoCloseable {
         return applied;
     }
 
+    public Durability durability() {
+        return durability;
+    }
+
     public Troubles troubles() {
         return troubles;
     }
@@ -387,7 +391,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */
-    public <T> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
+    public <T extends @Nullable Object> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
         return execute(command::apply);
     }
 

@@ -70,6 +70,7 @@ import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** The features of one agent. To add a feature, add a line to {@link #start}. */
@@ -77,7 +78,7 @@ final class Features {
     private static final int LOAD_REPORT_SECONDS = 10;
 
     /** In starting order, which is also the order of ticks and routes. */
-    private final List<Feature> all = new ArrayList<>();
+    private final List<Feature> all = new CopyOnWriteArrayList<>();
 
     // Observers exist before the agent starts, so that they miss no event.
     private final KeyEntries keyEntries = new KeyEntries();

@@ -157,6 +157,11 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
+    /** Adds a feature of the embedding application. It is ticked and closed like the others, but has no routes. */
+    public <F extends Feature> F add(F feature) {
+        return features.add(feature);
+    }
+
     public Node node() {
         return node;
     }
