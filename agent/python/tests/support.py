@@ -1,7 +1,9 @@
 """What the tests share, besides fixtures."""
 
+import base64
 import contextlib
 import os
+import re
 import shlex
 import subprocess
 import time
@@ -32,6 +34,17 @@ def stopping(process: subprocess.Popen[AnyStr]) -> Iterator[subprocess.Popen[Any
             with contextlib.suppress(subprocess.TimeoutExpired):
                 process.wait(PATIENCE)
             process.kill()
+
+
+@contextlib.contextmanager
+def lone_agent(**variables: str) -> Iterator[str]:
+    """Runs a swarm of one agent with these `MURMUR_` variables, and yields the address of its API."""
+    command = [*launcher(), "agent", "--bind", "127.0.0.1:0", "--api", "127.0.0.1:0"]
+    env = os.environ | {"MURMUR_SECURITY_KEYS": base64.b64encode(os.urandom(32)).decode()} | variables
+    with stopping(subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True)) as process:
+        started = re.search(r"API at (https?://[\d.:]+)", process.stdout.readline() if process.stdout else "")
+        assert started, "the agent did not start"
+        yield started[1]
 
 
 def eventually(read: Callable[[], T | None]) -> T:

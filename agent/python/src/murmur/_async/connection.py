@@ -6,7 +6,7 @@ from typing import Literal, TypeAlias
 
 import httpx
 
-from .._clock import Deadline, backoff
+from .._clock import Deadline, backoff, now
 from .._endpoint import Endpoint, is_untrusted
 from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
@@ -22,6 +22,9 @@ what another client wrote in between.
 Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
 
 _CONCURRENT_REQUESTS = 32
+_NOT_RETRIED = ("timeout", "internal", "not-saved")
+# A waiter for a lock loses its place in the queue when its poll ends.
+_POLL_SECONDS = 600
 # An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.
 _WATCH_IDLE_SECONDS = 45.0
 
@@ -74,12 +77,14 @@ class AsyncConnection:
         queue behind other requests, nor they behind a long poll.
         """
         limit = self.timeout if timeout is None else timeout
-        retries: tuple[Deadline, Callable[[], float]] | None = None
+        retries: Deadline | None = None
+        pauses = backoff()
         maybe_applied = False
         while True:
+            started = now()
             try:
                 if wait is not None:
-                    seconds = wait.left(600)
+                    seconds = wait.left(_POLL_SECONDS)
                     poll = extend(target, wait=duration(seconds))
                     return await self.attempt(method, poll, body, headers, limit + seconds)
                 if timeout is not None:
@@ -88,15 +93,15 @@ class AsyncConnection:
                     return await self.attempt(method, target, body, headers, limit)
             except (Unavailable, OutcomeUnknown) as error:
                 maybe_applied |= isinstance(error, OutcomeUnknown) and effect != "none"
-                retries = retries or (Deadline(limit), backoff().__next__)
-                deadline, pause = retries
-                final = error.kind in ("timeout", "internal", "not-saved") or (maybe_applied and effect == "once")
-                if final or deadline.passed:
+                # A long poll that lasted for a while has met a new outage.
+                if retries is None or (wait and not wait.passed and now() - started > limit):
+                    retries = Deadline(limit)
+                if retries.passed or error.kind in _NOT_RETRIED or (maybe_applied and effect == "once"):
                     if maybe_applied:
                         message = f"{method} /v1/{target} may have been applied: {error}"
                         raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
                     raise Unavailable(str(error), error.kind, error.status) from error.__cause__
-            await sleep(deadline.left(pause()))
+            await sleep(retries.left(next(pauses)))
 
     async def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
         """Sends a request once."""

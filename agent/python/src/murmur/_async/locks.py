@@ -5,7 +5,7 @@ from typing import Self
 
 from .._clock import Deadline
 from .._wire import ServerEvent, escape, query, read_document
-from ..errors import LockHeld, LockLost
+from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import AsyncConnection
 from .pages import AsyncPages
@@ -108,7 +108,7 @@ class AsyncLock:
             await session.close()
             if wait.passed:
                 break
-        raise LockHeld(f"the session ended before it acquired the lock {self.name!r}", "held")
+        raise Unavailable(f"the session ended before it acquired the lock {self.name!r}", "no-session")
 
     async def _queue(self, session: AsyncSession, wait: Deadline) -> int | None:
         target = f"locks/{escape(self.name)}" + query(session=session.id, permits=self._permits)

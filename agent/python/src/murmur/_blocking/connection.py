@@ -7,7 +7,7 @@ from typing import Literal, TypeAlias
 
 import httpx
 
-from .._clock import Deadline, backoff
+from .._clock import Deadline, backoff, now
 from .._endpoint import Endpoint, is_untrusted
 from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
@@ -23,6 +23,9 @@ what another client wrote in between.
 Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
 
 _CONCURRENT_REQUESTS = 32
+_NOT_RETRIED = ("timeout", "internal", "not-saved")
+# A waiter for a lock loses its place in the queue when its poll ends.
+_POLL_SECONDS = 600
 # An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.
 _WATCH_IDLE_SECONDS = 45.0
 
@@ -75,12 +78,14 @@ class Connection:
         queue behind other requests, nor they behind a long poll.
         """
         limit = self.timeout if timeout is None else timeout
-        retries: tuple[Deadline, Callable[[], float]] | None = None
+        retries: Deadline | None = None
+        pauses = backoff()
         maybe_applied = False
         while True:
+            started = now()
             try:
                 if wait is not None:
-                    seconds = wait.left(600)
+                    seconds = wait.left(_POLL_SECONDS)
                     poll = extend(target, wait=duration(seconds))
                     return self.attempt(method, poll, body, headers, limit + seconds)
                 if timeout is not None:
@@ -89,15 +94,15 @@ class Connection:
                     return self.attempt(method, target, body, headers, limit)
             except (Unavailable, OutcomeUnknown) as error:
                 maybe_applied |= isinstance(error, OutcomeUnknown) and effect != "none"
-                retries = retries or (Deadline(limit), backoff().__next__)
-                deadline, pause = retries
-                final = error.kind in ("timeout", "internal", "not-saved") or (maybe_applied and effect == "once")
-                if final or deadline.passed:
+                # A long poll that lasted for a while has met a new outage.
+                if retries is None or (wait and not wait.passed and now() - started > limit):
+                    retries = Deadline(limit)
+                if retries.passed or error.kind in _NOT_RETRIED or (maybe_applied and effect == "once"):
                     if maybe_applied:
                         message = f"{method} /v1/{target} may have been applied: {error}"
                         raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
                     raise Unavailable(str(error), error.kind, error.status) from error.__cause__
-            sleep(deadline.left(pause()))
+            sleep(retries.left(next(pauses)))
 
     def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
         """Sends a request once."""

@@ -6,7 +6,7 @@ from typing import Self
 
 from .._clock import Deadline
 from .._wire import ServerEvent, escape, query, read_document
-from ..errors import LockHeld, LockLost
+from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import Connection
 from .pages import Pages
@@ -109,7 +109,7 @@ class Lock:
             session.close()
             if wait.passed:
                 break
-        raise LockHeld(f"the session ended before it acquired the lock {self.name!r}", "held")
+        raise Unavailable(f"the session ended before it acquired the lock {self.name!r}", "no-session")
 
     def _queue(self, session: Session, wait: Deadline) -> int | None:
         target = f"locks/{escape(self.name)}" + query(session=session.id, permits=self._permits)

@@ -1,0 +1,41 @@
+from concurrent.futures import ThreadPoolExecutor
+
+from murmur import Client, Event, Query
+from relay import Relay
+from support import PATIENCE, eventually
+
+
+def test_events_that_were_sent_while_disconnected_arrive(
+    client: Client, relayed: Client, relay: Relay, name: str
+) -> None:
+    with relayed.events.watch(name) as watch:
+        relay.cut()
+        eventually(lambda: not watch.connected)
+        client.events.send(name, b"\xff")
+        relay.mend()
+        event = watch.next(PATIENCE)
+    assert isinstance(event, Event)
+    assert (event.name, event.payload, event.owner) == (name, b"\xff", client.version().agent)
+
+
+def test_a_query_without_responses_is_partial(client: Client, name: str) -> None:
+    result = client.queries.ask(name, within=0.1)
+    assert (result.replies, result.partial) == ((), True)
+
+
+def test_a_program_responds_to_queries_and_survives_its_own_errors(clients: list[Client], name: str) -> None:
+    asker, server = clients[0], clients[1]
+    received = []
+
+    def invert(query: Query) -> str:
+        received.append(query.text)
+        return str(1 / int(query.text))
+
+    server.tags.set(name, "yes")
+    with ThreadPoolExecutor() as threads, server:
+        serving = threads.submit(server.queries.serve, name, invert)
+        eventually(lambda: asker.queries.ask(name, "0", within=0.3) and "0" in received)
+        (reply,) = eventually(lambda: asker.queries.ask(name, "4", where={name: "yes"}).replies)
+        assert (reply.id, reply.text) == (server.version().agent, "0.25")
+        server.tags.remove(name)
+    assert serving.result() is None
