@@ -3,10 +3,12 @@
 from collections.abc import AsyncIterator, Callable
 from typing import Generic, TypeVar
 
+from .._clock import Deadline, backoff
 from .._wire import Document, extend
 from ..errors import PartialAnswer
 from ..swarm import Coverage
 from .connection import AsyncConnection
+from .runtime import sleep
 
 T = TypeVar("T")
 
@@ -16,7 +18,8 @@ _PAGE_SIZE = 1000
 class AsyncPages(Generic[T]):
     """A list that requests each page when the iteration reaches it. Every iteration starts from the first page.
 
-    `partial` is true once a page has lacked a part of the swarm. Unless that was allowed, it raises `PartialAnswer`.
+    `partial` is true once a page has lacked a part of the swarm. Unless that was allowed, such a page is retried
+    until the timeout, and then raises `PartialAnswer`.
     """
 
     def __init__(
@@ -42,8 +45,7 @@ class AsyncPages(Generic[T]):
         self.partial = False
         after, snapshot = None, self._snapshot
         while True:
-            page = await self._connection.get(extend(self._target, limit=_PAGE_SIZE, after=after, snapshot=snapshot))
-            self._check(Coverage._of(page))
+            page = await self._page(extend(self._target, limit=_PAGE_SIZE, after=after, snapshot=snapshot))
             if after is None:
                 self._cursor = page.get("cursor")
             for item in page[self._field]:
@@ -55,11 +57,18 @@ class AsyncPages(Generic[T]):
     async def all(self) -> list[T]:
         return [item async for item in self]
 
-    def _check(self, coverage: Coverage) -> None:
+    async def _page(self, target: str) -> Document:
+        page = await self._connection.get(target)
+        retries, pauses = Deadline(self._connection.timeout), backoff()
+        while (coverage := Coverage._of(page)).partial and not self._allow_partial:
+            if retries.passed or coverage.reason == "too_large":
+                raise PartialAnswer(
+                    f"the list of {self._field} covers only {coverage.agents} agents ({coverage.reason}); "
+                    "pass partial=True to accept that",
+                    "partial",
+                )
+            # Each attempt asks every group, so it waits longer than other retries.
+            await sleep(retries.left(0.5 + next(pauses)))
+            page = await self._connection.get(target)
         self.partial |= coverage.partial
-        if coverage.partial and not self._allow_partial:
-            raise PartialAnswer(
-                f"the list of {self._field} covers only {coverage.agents} agents ({coverage.reason}); "
-                "pass partial=True to accept that",
-                "partial",
-            )
+        return page

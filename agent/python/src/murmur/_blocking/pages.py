@@ -4,10 +4,12 @@
 from collections.abc import Callable, Iterator
 from typing import Generic, TypeVar
 
+from .._clock import Deadline, backoff
 from .._wire import Document, extend
 from ..errors import PartialAnswer
 from ..swarm import Coverage
 from .connection import Connection
+from .runtime import sleep
 
 T = TypeVar("T")
 
@@ -17,7 +19,8 @@ _PAGE_SIZE = 1000
 class Pages(Generic[T]):
     """A list that requests each page when the iteration reaches it. Every iteration starts from the first page.
 
-    `partial` is true once a page has lacked a part of the swarm. Unless that was allowed, it raises `PartialAnswer`.
+    `partial` is true once a page has lacked a part of the swarm. Unless that was allowed, such a page is retried
+    until the timeout, and then raises `PartialAnswer`.
     """
 
     def __init__(
@@ -43,8 +46,7 @@ class Pages(Generic[T]):
         self.partial = False
         after, snapshot = None, self._snapshot
         while True:
-            page = self._connection.get(extend(self._target, limit=_PAGE_SIZE, after=after, snapshot=snapshot))
-            self._check(Coverage._of(page))
+            page = self._page(extend(self._target, limit=_PAGE_SIZE, after=after, snapshot=snapshot))
             if after is None:
                 self._cursor = page.get("cursor")
             for item in page[self._field]:
@@ -56,11 +58,18 @@ class Pages(Generic[T]):
     def all(self) -> list[T]:
         return [item for item in self]
 
-    def _check(self, coverage: Coverage) -> None:
+    def _page(self, target: str) -> Document:
+        page = self._connection.get(target)
+        retries, pauses = Deadline(self._connection.timeout), backoff()
+        while (coverage := Coverage._of(page)).partial and not self._allow_partial:
+            if retries.passed or coverage.reason == "too_large":
+                raise PartialAnswer(
+                    f"the list of {self._field} covers only {coverage.agents} agents ({coverage.reason}); "
+                    "pass partial=True to accept that",
+                    "partial",
+                )
+            # Each attempt asks every group, so it waits longer than other retries.
+            sleep(retries.left(0.5 + next(pauses)))
+            page = self._connection.get(target)
         self.partial |= coverage.partial
-        if coverage.partial and not self._allow_partial:
-            raise PartialAnswer(
-                f"the list of {self._field} covers only {coverage.agents} agents ({coverage.reason}); "
-                "pass partial=True to accept that",
-                "partial",
-            )
+        return page
