@@ -59,7 +59,7 @@ class AsyncQueries:
         return AsyncWatch(self._connection, feed)
 
     async def respond(self, query: Query, value: Value) -> bool:
-        """Responds with up to 512 bytes. Returns false if the query has expired."""
+        """Responds with up to 899 bytes. Returns false if the query has expired."""
         try:
             await self._connection.send("POST", f"query-responses/{escape(query.id)}", "idempotent", to_bytes(value))
         except MurmurError as error:

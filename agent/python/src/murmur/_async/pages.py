@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Callable
 from typing import Generic, TypeVar
 
 from .._clock import Deadline, backoff
-from .._wire import Document, extend
+from .._wire import Document, extend, read_document
 from ..errors import PartialAnswer
 from ..swarm import Coverage
 from .connection import AsyncConnection
@@ -13,6 +13,7 @@ from .runtime import sleep
 T = TypeVar("T")
 
 _PAGE_SIZE = 1000
+_ASK_AGAIN = [(b"Cache-Control", b"no-cache")]
 
 
 class AsyncPages(Generic[T]):
@@ -69,6 +70,6 @@ class AsyncPages(Generic[T]):
                 )
             # Each attempt asks every group, so it waits longer than other retries.
             await sleep(retries.left(0.5 + next(pauses)))
-            page = await self._connection.get(target)
+            page = read_document(await self._connection.send("GET", target, "none", headers=_ASK_AGAIN))
         self.partial |= coverage.partial
         return page

@@ -60,7 +60,7 @@ class Queries:
         return Watch(self._connection, feed)
 
     def respond(self, query: Query, value: Value) -> bool:
-        """Responds with up to 512 bytes. Returns false if the query has expired."""
+        """Responds with up to 899 bytes. Returns false if the query has expired."""
         try:
             self._connection.send("POST", f"query-responses/{escape(query.id)}", "idempotent", to_bytes(value))
         except MurmurError as error:

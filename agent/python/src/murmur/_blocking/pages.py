@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from typing import Generic, TypeVar
 
 from .._clock import Deadline, backoff
-from .._wire import Document, extend
+from .._wire import Document, extend, read_document
 from ..errors import PartialAnswer
 from ..swarm import Coverage
 from .connection import Connection
@@ -14,6 +14,7 @@ from .runtime import sleep
 T = TypeVar("T")
 
 _PAGE_SIZE = 1000
+_ASK_AGAIN = [(b"Cache-Control", b"no-cache")]
 
 
 class Pages(Generic[T]):
@@ -70,6 +71,6 @@ class Pages(Generic[T]):
                 )
             # Each attempt asks every group, so it waits longer than other retries.
             sleep(retries.left(0.5 + next(pauses)))
-            page = self._connection.get(target)
+            page = read_document(self._connection.send("GET", target, "none", headers=_ASK_AGAIN))
         self.partial |= coverage.partial
         return page
