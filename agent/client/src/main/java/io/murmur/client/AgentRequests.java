@@ -1,15 +1,23 @@
 package io.murmur.client;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.murmur.client.common.Coverage;
+import io.murmur.client.common.Watch;
+import io.murmur.client.internal.Connection;
+import io.murmur.client.internal.Request;
+import io.murmur.client.internal.WatchDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
@@ -24,18 +32,27 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests to one agent, and turns error responses into exceptions. */
-final class AgentRequests {
+final class AgentRequests implements Connection {
     /** The timeout of requests that the agent serves without waiting for other agents. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** By default, an agent sends something on a watch at least every 30 s. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
     private static final String PROBLEM = "urn:murmur:problem:";
 
     private final HttpClient http;
     private final String base;
     private final @Nullable String token;
+    private final Retries retries;
+    private final Duration idleTimeout;
 
-    private AgentRequests(HttpClient http, String base, @Nullable String token) {
+    private AgentRequests(HttpClient http, String base, @Nullable String token, Retries retries, Duration idleTimeout) {
+        this.retries = retries;
+        this.idleTimeout = idleTimeout;
         this.http = http;
         this.base = base;
         this.token = token;
@@ -50,7 +67,7 @@ final class AgentRequests {
                 || !String.valueOf(uri.getScheme()).matches("https?")) {
             throw new IllegalArgumentException("invalid API address: " + address + ", expected http://host:port");
         }
-        return new AgentRequests(http().build(), uri.toString(), null);
+        return new AgentRequests(http().build(), uri.toString(), null, Retries.DEFAULT, IDLE_TIMEOUT);
     }
 
     private static HttpClient.Builder http() {
@@ -61,25 +78,71 @@ final class AgentRequests {
     }
 
     AgentRequests with(SSLContext trust) {
-        return new AgentRequests(http().sslContext(trust).build(), base, token);
+        return new AgentRequests(http().sslContext(trust).build(), base, token, retries, idleTimeout);
     }
 
     AgentRequests with(String bearer) {
-        AgentRequests changed = new AgentRequests(http, base, bearer);
+        AgentRequests changed = new AgentRequests(http, base, bearer, retries, idleTimeout);
         changed.request("/"); // fails early if the token is not a valid header value
         return changed;
     }
 
-    /**
-     * URL-encodes a key or a parameter.
-     *
-     * @throws IllegalArgumentException if the text has an unpaired surrogate, which encoding would silently replace
-     */
-    static String urlEncode(String text) {
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw new IllegalArgumentException("the text contains an unpaired surrogate");
+    AgentRequests with(Retries changed) {
+        return new AgentRequests(http, base, token, changed, idleTimeout);
+    }
+
+    /** @param changed zero for none */
+    AgentRequests withIdleTimeout(Duration changed) {
+        return new AgentRequests(http, base, token, retries, changed);
+    }
+
+    Duration idleTimeout() {
+        return idleTimeout;
+    }
+
+    @Override
+    public JsonNode send(Request request) {
+        return retries.run(request.effect(), TIMEOUT.plus(request.delay()), () -> attempt(request));
+    }
+
+    private JsonNode attempt(Request request) {
+        HttpRequest.Builder built =
+                request(request.target()).method(request.method(), BodyPublishers.ofByteArray(request.body()));
+        request.headers().forEach(built::header);
+        try {
+            HttpResponse<byte[]> response = send(built, TIMEOUT.plus(request.delay()));
+            return response.statusCode() == 204 ? JSON.createObjectNode() : document(response);
+        } catch (MurmurException e) {
+            if (request.tolerates(e.kind())) {
+                return MissingNode.getInstance();
+            }
+            throw e;
         }
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    @Override
+    public <T> Watch<T> watch(WatchDecoder<T> decoder) {
+        return SwarmWatch.open(this, decoder);
+    }
+
+    @Override
+    public RuntimeException partial(Coverage coverage) {
+        return MurmurException.partial(coverage.agents(), coverage.reason());
+    }
+
+    @Override
+    public RuntimeException refused(int step, String reason) {
+        return new TransactionRefusedException(step, reason);
+    }
+
+    @Override
+    public RuntimeException lockLost(String lock, String reason) {
+        return new LockLostException(lock, reason);
+    }
+
+    @Override
+    public RuntimeException interrupted(InterruptedException cause) {
+        return MurmurException.interrupted(cause);
     }
 
     HttpRequest.Builder request(String path) {
@@ -87,9 +150,14 @@ final class AgentRequests {
         return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 
-    /** Sends a request and returns the JSON response. */
+    /** Sends a request and returns the JSON response. Writes of entries report an unknown outcome by its cause. */
     JsonNode document(HttpRequest.Builder request, Duration timeout) {
-        return document(send(request, timeout));
+        Request.Effect effect = request.build().method().equals("GET") ? Request.Effect.NONE : Request.Effect.ONCE;
+        try {
+            return retries.run(effect, timeout, () -> document(send(request, timeout)));
+        } catch (OutcomeUnknownException e) {
+            throw e.getCause() instanceof MurmurException cause ? cause : e;
+        }
     }
 
     JsonNode get(String path) {
@@ -122,7 +190,7 @@ final class AgentRequests {
     }
 
     private JsonNode document(HttpResponse<byte[]> response) {
-        if (response.statusCode() != 200) {
+        if (response.statusCode() / 100 != 2) {
             throw error(response.statusCode(), response.body());
         }
         return read(response.statusCode(), response.body());
@@ -163,7 +231,7 @@ final class AgentRequests {
         }
     }
 
-    private AgentUnreachableException unreachable(IOException cause) {
+    AgentUnreachableException unreachable(IOException cause) {
         return new AgentUnreachableException(reason(cause), cause);
     }
 
@@ -216,7 +284,7 @@ final class AgentRequests {
     }
 
     /** Parses the data of an event. */
-    JsonNode document(ServerEvent event) {
+    JsonNode document(EventReader.Frame event) {
         return read(200, event.data().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,8 +1,12 @@
 package io.murmur.client;
 
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import javax.net.ssl.SSLHandshakeException;
+
 /**
- * Thrown when the agent does not respond. A read is safe to retry. A write may or may not have been applied, unless the
- * message contains "nothing was sent".
+ * Thrown when the agent does not respond. A read is safe to retry. A write of an entry may or may not have been applied: see
+ * {@link #mayHaveBeenApplied}. Other writes throw this only if nothing was sent.
  */
 public final class AgentUnreachableException extends MurmurException {
     private static final long serialVersionUID = 1;
@@ -15,5 +19,14 @@ public final class AgentUnreachableException extends MurmurException {
     @Override
     public boolean isTemporary() {
         return true;
+    }
+
+    /** Returns true, unless the connection failed before the request was sent. */
+    @Override
+    public boolean mayHaveBeenApplied() {
+        Throwable cause = getCause();
+        return !(cause instanceof ConnectException
+                || cause instanceof HttpConnectTimeoutException
+                || cause instanceof SSLHandshakeException);
     }
 }

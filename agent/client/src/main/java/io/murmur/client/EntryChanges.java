@@ -1,18 +1,18 @@
 package io.murmur.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.client.internal.ServerEvent;
+import io.murmur.client.internal.WatchDecoder;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the event stream of an entry watch. */
 final class EntryChanges implements WatchDecoder<EntryChange> {
-    private final AgentRequests requests;
     private final String path;
     private final boolean owned;
     private boolean started;
 
     /** @param owned true to watch keys with restricted writers, false for keys that any agent may write */
-    EntryChanges(AgentRequests requests, String path, boolean owned) {
-        this.requests = requests;
+    EntryChanges(String path, boolean owned) {
         this.path = path;
         this.owned = owned;
     }
@@ -29,7 +29,7 @@ final class EntryChanges implements WatchDecoder<EntryChange> {
         if (first || event.name().equals("reset")) {
             return new EntryChange.Reset();
         }
-        return event.name().equals("change") ? change(requests.document(event)) : null;
+        return event.name().equals("change") ? change(event.data()) : null;
     }
 
     private @Nullable EntryChange change(JsonNode document) {

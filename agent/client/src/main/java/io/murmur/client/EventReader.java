@@ -2,9 +2,13 @@ package io.murmur.client;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +19,38 @@ final class EventReader implements AutoCloseable {
     private final InputStream connection;
     private final InputStream buffered;
 
-    EventReader(InputStream connection) {
+    /** An event whose data is not parsed yet. */
+    record Frame(String name, String id, String data) {}
+
+    /** @param idleTimeout how long a read may block before the connection is closed; zero for no limit */
+    EventReader(InputStream connection, Duration idleTimeout) {
         this.connection = connection;
-        this.buffered = new BufferedInputStream(connection);
+        this.buffered = new BufferedInputStream(idleTimeout.isZero() ? connection : closingAfter(idleTimeout));
+    }
+
+    private InputStream closingAfter(Duration idleTimeout) {
+        return new FilterInputStream(connection) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                CompletableFuture<Boolean> read = new CompletableFuture<>();
+                var unused = read.completeOnTimeout(false, idleTimeout.toNanos(), TimeUnit.NANOSECONDS)
+                        .thenAccept(inTime -> {
+                            if (!inTime) {
+                                EventReader.this.close();
+                            }
+                        });
+                try {
+                    return super.read(bytes, offset, length);
+                } finally {
+                    read.complete(true);
+                }
+            }
+        };
     }
 
     /** Blocks until the next event. Returns null at the end of the stream, discarding any incomplete event. */
     @Nullable
-    ServerEvent next() throws IOException {
+    Frame next() throws IOException {
         String name = "";
         String id = "";
         String data = "";
@@ -39,7 +67,7 @@ final class EventReader implements AutoCloseable {
                 }
             }
             if (line.isEmpty() && !name.isEmpty()) {
-                return new ServerEvent(name, id, data);
+                return new Frame(name, id, data);
             }
         }
         return null;
@@ -59,7 +87,11 @@ final class EventReader implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        connection.close();
+    public void close() {
+        try {
+            connection.close();
+        } catch (IOException e) {
+            // the connection is being discarded anyway
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.murmur.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.client.internal.ServerEvent;
+import io.murmur.client.internal.WatchDecoder;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * as a loss of leadership.
  */
 final class LeaderStates<T> implements WatchDecoder<T> {
-    private final AgentRequests requests;
     private final String path;
     private final Function<JsonNode, T> parse;
     private final UnaryOperator<T> unknown;
@@ -18,30 +19,20 @@ final class LeaderStates<T> implements WatchDecoder<T> {
     private @Nullable T last;
 
     private LeaderStates(
-            AgentRequests requests,
-            String path,
-            Function<JsonNode, T> parse,
-            UnaryOperator<T> unknown,
-            UnaryOperator<T> withoutLease) {
-        this.requests = requests;
+            String path, Function<JsonNode, T> parse, UnaryOperator<T> unknown, UnaryOperator<T> withoutLease) {
         this.path = path;
         this.parse = parse;
         this.unknown = unknown;
         this.withoutLease = withoutLease;
     }
 
-    static LeaderStates<GroupLeader> ofGroup(AgentRequests requests) {
-        return new LeaderStates<>(
-                requests, "/v1/leader/watch", GroupLeader::of, GroupLeader::unknown, GroupLeader::withoutLease);
+    static LeaderStates<GroupLeader> ofGroup() {
+        return new LeaderStates<>("/v1/leader/watch", GroupLeader::of, GroupLeader::unknown, GroupLeader::withoutLease);
     }
 
-    static LeaderStates<SwarmLeader> ofSwarm(AgentRequests requests) {
+    static LeaderStates<SwarmLeader> ofSwarm() {
         return new LeaderStates<>(
-                requests,
-                "/v1/leader/watch?level=top",
-                SwarmLeader::of,
-                SwarmLeader::unknown,
-                SwarmLeader::withoutLease);
+                "/v1/leader/watch?level=top", SwarmLeader::of, SwarmLeader::unknown, SwarmLeader::withoutLease);
     }
 
     @Override
@@ -51,7 +42,7 @@ final class LeaderStates<T> implements WatchDecoder<T> {
 
     @Override
     public @Nullable T decode(ServerEvent event) {
-        return event.name().equals("leader") ? ifChanged(parse.apply(requests.document(event))) : null;
+        return event.name().equals("leader") ? ifChanged(parse.apply(event.data())) : null;
     }
 
     @Override

@@ -1,16 +1,13 @@
 package io.murmur.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.client.internal.ServerEvent;
+import io.murmur.client.internal.WatchDecoder;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the event stream of a member watch. */
 final class MemberChanges implements WatchDecoder<MemberChange> {
-    private final AgentRequests requests;
     private boolean started;
-
-    MemberChanges(AgentRequests requests) {
-        this.requests = requests;
-    }
 
     @Override
     public String path() {
@@ -27,7 +24,7 @@ final class MemberChanges implements WatchDecoder<MemberChange> {
         if (!event.name().equals("change")) {
             return null;
         }
-        JsonNode member = requests.document(event).path("member");
+        JsonNode member = event.data().path("member");
         return member.isObject() ? new MemberChange.Update(SwarmMember.of(member)) : null;
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import io.murmur.client.internal.Request;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,7 +47,7 @@ public final class MemberSearch {
     }
 
     private MemberSearch with(String parameter, String value) {
-        return new MemberSearch(requests, filter + "&" + parameter + "=" + AgentRequests.urlEncode(value), within);
+        return new MemberSearch(requests, filter + "&" + parameter + "=" + Request.urlEncode(value), within);
     }
 
     /** Returns the first page, with at most {@code limit} members: 1 to 1,000. Check whether it is partial. */
@@ -57,7 +58,7 @@ public final class MemberSearch {
     /** Returns the page that follows a {@link MemberPage#next} cursor. */
     public MemberPage page(int limit, String after) {
         String path = "/v1/members?limit=" + limit + filter
-                + (after.isEmpty() ? "" : "&after=" + AgentRequests.urlEncode(after))
+                + (after.isEmpty() ? "" : "&after=" + Request.urlEncode(after))
                 + (within.isZero() ? "" : "&within=" + within.toMillis() + "ms");
         return MemberPage.of(requests.get(path, within));
     }
@@ -79,7 +80,8 @@ public final class MemberSearch {
     private MemberPage wholePage(String after) {
         MemberPage page = page(PAGE_SIZE, after);
         if (page.coverage().isPartial()) {
-            throw MurmurException.partial(page.coverage());
+            throw MurmurException.partial(
+                    page.coverage().agents(), page.coverage().reason());
         }
         return page;
     }

@@ -1,5 +1,15 @@
 package io.murmur.client;
 
+import io.murmur.client.aggregate.Aggregates;
+import io.murmur.client.event.Events;
+import io.murmur.client.event.Queries;
+import io.murmur.client.ledger.Ledger;
+import io.murmur.client.lock.Locks;
+import io.murmur.client.merging.MergingValues;
+import io.murmur.client.service.AgentChoice;
+import io.murmur.client.service.Services;
+import io.murmur.client.service.Tags;
+import io.murmur.client.vote.Votes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,9 +74,78 @@ public final class MurmurClient {
         return new MurmurClient(requests.with(TrustedAuthorities.in(file)));
     }
 
+    /**
+     * Returns a client that retries a failed request up to this many times, 3 by default. It retries only where that is
+     * safe, and not once the request's timeout has elapsed.
+     */
+    public MurmurClient withRetries(int retries) {
+        return new MurmurClient(requests.with(new Retries(retries)));
+    }
+
+    /**
+     * Returns a client whose watches reconnect when they have received nothing for this long, a minute by default. It
+     * should exceed twice the agent's {@code api.heartbeat}. Watches of a leader have no idle timeout.
+     */
+    public MurmurClient withIdleTimeout(Duration timeout) {
+        if (timeout.isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("the timeout must be positive, not " + timeout);
+        }
+        return new MurmurClient(requests.withIdleTimeout(timeout));
+    }
+
     /** Returns the entries that the whole swarm shares. */
     public SwarmEntries entries() {
         return SwarmEntries.of(requests);
+    }
+
+    /** Returns the values that merge: counters, sets, maps, maxima and minima. */
+    public MergingValues values() {
+        return new MergingValues(requests);
+    }
+
+    /** Returns the aggregates of the values that agents report. */
+    public Aggregates aggregates() {
+        return new Aggregates(requests);
+    }
+
+    /** Returns the swarm's services. */
+    public Services services() {
+        return new Services(requests);
+    }
+
+    /** Returns this agent's tags. */
+    public Tags tags() {
+        return new Tags(requests);
+    }
+
+    /** Returns a choice among the agents of the swarm, to distribute tasks. */
+    public AgentChoice choose() {
+        return new AgentChoice(requests);
+    }
+
+    /** Returns the events that agents broadcast. */
+    public Events events() {
+        return new Events(requests);
+    }
+
+    /** Returns the queries that agents ask and answer. */
+    public Queries queries() {
+        return new Queries(requests);
+    }
+
+    /** Returns the keys and transactions of the ledger, which is strongly consistent. */
+    public Ledger ledger() {
+        return new Ledger(requests);
+    }
+
+    /** Returns the locks and semaphores of the ledger. */
+    public Locks locks() {
+        return new Locks(requests);
+    }
+
+    /** Returns the questions that the voters decide. */
+    public Votes votes() {
+        return new Votes(requests);
     }
 
     /**
@@ -84,7 +163,7 @@ public final class MurmurClient {
      * While the agent is unreachable, the watch reports that no leader is known and that this agent may not act.
      */
     public SwarmWatch<GroupLeader> watchLeader() {
-        return SwarmWatch.open(requests, LeaderStates.ofGroup(requests));
+        return SwarmWatch.open(requests.withIdleTimeout(Duration.ZERO), LeaderStates.ofGroup());
     }
 
     /**
@@ -99,7 +178,7 @@ public final class MurmurClient {
 
     /** Watches the leader of the swarm and its lost groups, as {@link #watchLeader} does for the agent's group. */
     public SwarmWatch<SwarmLeader> watchSwarmLeader() {
-        return SwarmWatch.open(requests, LeaderStates.ofSwarm(requests));
+        return SwarmWatch.open(requests.withIdleTimeout(Duration.ZERO), LeaderStates.ofSwarm());
     }
 
     /**
@@ -127,7 +206,12 @@ public final class MurmurClient {
      * After that, each change is delivered once, even across reconnects.
      */
     public SwarmWatch<MemberChange> watchMembers() {
-        return SwarmWatch.open(requests, new MemberChanges(requests));
+        return SwarmWatch.open(requests, new MemberChanges());
+    }
+
+    /** Returns the agent's id, name and release. */
+    public AgentVersion version() {
+        return AgentVersion.of(requests.get("/v1/version"));
     }
 
     /** Returns the agent's health. */

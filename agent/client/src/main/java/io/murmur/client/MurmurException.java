@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,19 @@ public class MurmurException extends RuntimeException {
 
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int UNAVAILABLE = 503;
+
+    /** The server errors with which an agent refuses a request before it changes anything. */
+    private static final Set<String> REFUSALS = Set.of(
+            "clock",
+            "elsewhere",
+            "full",
+            "identity",
+            "joining",
+            "leaving",
+            "no-quorum",
+            "not-admitted",
+            "partial",
+            "uncounted");
 
     private final String kind;
     private final int status;
@@ -27,15 +41,15 @@ public class MurmurException extends RuntimeException {
         return new MurmurException("interrupted", 0, "interrupted while waiting for the agent", cause);
     }
 
-    static MurmurException partial(SwarmCoverage coverage) {
-        String message = "the answer covers only " + coverage.agents() + " agents (" + coverage.reason() + ")";
+    static MurmurException partial(int agents, String reason) {
+        String message = "the answer covers only " + agents + " agents (" + reason + ")";
         return new MurmurException("partial", UNAVAILABLE, message, null);
     }
 
     /**
      * Returns the kind of problem, such as {@code full}, as listed in the HTTP API reference. The client adds
-     * {@code unreachable} if the agent did not respond, {@code interrupted} if the calling thread was interrupted, and
-     * {@code answer} if the response did not come from an agent. Later releases may add kinds.
+     * {@code unreachable} if the agent did not respond, {@code interrupted} if the calling thread was interrupted,
+     * {@code answer} if the response did not come from an agent, and {@code lock-lost}. Later releases may add kinds.
      */
     public final String kind() {
         return kind;
@@ -44,5 +58,18 @@ public class MurmurException extends RuntimeException {
     /** Returns whether a retry may succeed, because the agent is busy or unavailable. */
     public boolean isTemporary() {
         return status == TOO_MANY_REQUESTS || status == UNAVAILABLE;
+    }
+
+    /** Returns whether a write that failed with this exception may have been applied nevertheless. */
+    public boolean mayHaveBeenApplied() {
+        return switch (kind) {
+            case "interrupted" -> true;
+            case "answer" -> status < 300 || status >= 500;
+            default -> status >= 500 && !REFUSALS.contains(kind);
+        };
+    }
+
+    final boolean isThrottled() {
+        return status == TOO_MANY_REQUESTS;
     }
 }

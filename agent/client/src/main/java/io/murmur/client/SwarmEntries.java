@@ -1,6 +1,7 @@
 package io.murmur.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.client.internal.Request;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +148,7 @@ public final class SwarmEntries {
             return false;
         }
         if (!writers.isEmpty()) {
-            requests.get(selection("/v1/entries") + "&limit=1&prefix=" + AgentRequests.urlEncode(key));
+            requests.get(selection("/v1/entries") + "&limit=1&prefix=" + Request.urlEncode(key));
         }
         return true;
     }
@@ -191,7 +192,7 @@ public final class SwarmEntries {
      */
     public SwarmWatch<EntryChange> watch(String prefix) {
         String path = selection("/v1/watch") + prefixParameter(prefix);
-        return SwarmWatch.open(requests, new EntryChanges(requests, path, !writers.isEmpty()));
+        return SwarmWatch.open(requests, new EntryChanges(path, !writers.isEmpty()));
     }
 
     /** Writes a value. Returns the entry, whose version can be the condition of a later write. */
@@ -302,15 +303,15 @@ public final class SwarmEntries {
     }
 
     private String path(String key) {
-        return selection("/v1/entries/" + AgentRequests.urlEncode(key));
+        return selection("/v1/entries/" + Request.urlEncode(key));
     }
 
     private String selection(String path) {
-        return path + "?scope=" + scope + (writers.isEmpty() ? "" : "&writers=" + AgentRequests.urlEncode(writers));
+        return path + "?scope=" + scope + (writers.isEmpty() ? "" : "&writers=" + Request.urlEncode(writers));
     }
 
     private static String prefixParameter(String prefix) {
-        return prefix.isEmpty() ? "" : "&prefix=" + AgentRequests.urlEncode(prefix);
+        return prefix.isEmpty() ? "" : "&prefix=" + Request.urlEncode(prefix);
     }
 
     private static String tag(String version) {

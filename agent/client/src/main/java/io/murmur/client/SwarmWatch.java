@@ -1,11 +1,16 @@
 package io.murmur.client;
 
+import io.murmur.client.common.Watch;
+import io.murmur.client.internal.ServerEvent;
+import io.murmur.client.internal.WatchDecoder;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the events
  */
-public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
+public final class SwarmWatch<T> implements Watch<T> {
     private static final long BACKOFF_MILLIS_MIN = 50;
     private static final long BACKOFF_MILLIS_MAX = 2_000;
 
     private final AgentRequests requests;
     private final WatchDecoder<T> decoder;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile @Nullable EventReader events;
+    private final AtomicReference<@Nullable EventReader> events = new AtomicReference<>();
     private String lastId = "";
     private long backoffMillis = BACKOFF_MILLIS_MIN;
     private @Nullable T next;
@@ -48,6 +53,9 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
     static <T> SwarmWatch<T> open(AgentRequests requests, WatchDecoder<T> decoder) {
         SwarmWatch<T> watch = new SwarmWatch<>(requests, decoder);
         watch.connect();
+        if (decoder.awaitsReady() && watch.read(Objects.requireNonNull(watch.events.get())) == null) {
+            throw requests.unreachable(new IOException("the stream ended"));
+        }
         return watch;
     }
 
@@ -77,24 +85,44 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
     /** Blocks until the next application event. Returns null once the watch is closed. */
     private @Nullable T await() {
         while (!isClosed()) {
-            EventReader open = events;
-            if (open == null) {
-                reconnect();
-                continue;
-            }
-            ServerEvent event = read(open);
-            T decoded = event == null ? decoder.onDisconnect() : decoder.decode(event);
-            if (decoded != null && !isClosed()) {
-                return decoded;
+            try {
+                T decoded = advance();
+                if (decoded != null && !isClosed()) {
+                    return decoded;
+                }
+            } catch (MurmurException e) {
+                if (e.kind().equals("compacted")) {
+                    lastId = "";
+                } else if (!e.isTemporary()) {
+                    throw e;
+                }
+                disconnect();
             }
         }
         return null;
     }
 
+    private @Nullable T advance() {
+        EventReader open = events.get();
+        if (open == null) {
+            reconnect();
+            return null;
+        }
+        T queued = decoder.poll();
+        return queued == null ? decode(read(open)) : queued;
+    }
+
+    private @Nullable T decode(EventReader.@Nullable Frame frame) {
+        if (frame == null) {
+            return decoder.onDisconnect();
+        }
+        return decoder.decode(new ServerEvent(frame.name(), () -> requests.document(frame)));
+    }
+
     /** Returns the next event, or null if the connection is lost. */
-    private @Nullable ServerEvent read(EventReader open) {
+    private EventReader.@Nullable Frame read(EventReader open) {
         try {
-            ServerEvent event = open.next();
+            EventReader.Frame event = open.next();
             if (event != null) {
                 lastId = idAfter(event);
                 backoffMillis = BACKOFF_MILLIS_MIN;
@@ -102,12 +130,12 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
             }
         } catch (IOException e) {
             if (Thread.interrupted()) {
-                events = null;
+                disconnect();
                 throw MurmurException.interrupted(new InterruptedException());
             }
             // same as the end of the stream
         }
-        events = null;
+        disconnect();
         return null;
     }
 
@@ -115,7 +143,7 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
      * Returns the id to resume from. An agent that does not know the last id sends {@code ready} with a new one, then
      * {@code reset}. If the connection dropped between the two, resuming from the new id would hide the missed changes.
      */
-    private String idAfter(ServerEvent event) {
+    private String idAfter(EventReader.Frame event) {
         return event.name().equals("ready") && !lastId.isEmpty() ? lastId : event.id();
     }
 
@@ -127,19 +155,19 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
             }
         } catch (InterruptedException e) {
             throw MurmurException.interrupted(e);
-        } catch (MurmurException e) {
-            if (!e.isTemporary()) {
-                throw e;
-            }
         }
     }
 
     private void connect() {
+        if (lastId.isEmpty()) {
+            lastId = decoder.start();
+        }
         HttpRequest.Builder request = requests.request(decoder.path());
         if (!lastId.isEmpty()) {
             request.header("Last-Event-ID", lastId);
         }
-        events = new EventReader(requests.stream(request));
+        events.set(new EventReader(requests.stream(request), requests.idleTimeout()));
+        decoder.onConnect();
         if (isClosed()) {
             disconnect(); // close() ran while there was no connection to close
         }
@@ -157,13 +185,9 @@ public final class SwarmWatch<T> implements Iterable<T>, AutoCloseable {
     }
 
     private void disconnect() {
-        EventReader open = events;
+        EventReader open = events.getAndSet(null);
         if (open != null) {
-            try {
-                open.close();
-            } catch (IOException e) {
-                // the connection is being discarded anyway
-            }
+            open.close();
         }
     }
 }

@@ -2,7 +2,7 @@ package io.murmur.client;
 
 /**
  * Thrown when the condition of a write fails, usually because of a concurrent write. Nothing was changed. Read the
- * entry again before you retry.
+ * entry or key again before you retry.
  */
 public final class VersionConflictException extends MurmurException {
     private static final long serialVersionUID = 1;

@@ -6,12 +6,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
-/** A loopback TCP proxy between a client and its agent that can cut their connections. */
+/** A loopback TCP proxy between a client and its agent that can cut their connections, or lose their data. */
 final class ConnectionRelay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean losesResponse = new AtomicBoolean();
     private final int agent;
+    private volatile boolean refuses;
+    private volatile boolean isSilent;
 
     /** @param agent the agent's API port */
     ConnectionRelay(int agent) throws IOException {
@@ -28,6 +34,10 @@ final class ConnectionRelay implements AutoCloseable {
             try {
                 Socket client = server.accept();
                 open.add(client);
+                if (refuses) {
+                    client.close();
+                    continue;
+                }
                 Thread.ofVirtual().start(() -> connect(client));
             } catch (IOException e) {
                 // the relay is closed
@@ -39,17 +49,25 @@ final class ConnectionRelay implements AutoCloseable {
         try (client;
                 Socket api = new Socket(InetAddress.getLoopbackAddress(), agent)) {
             open.add(api);
-            Thread.ofVirtual().start(() -> forward(client, api));
-            forward(api, client);
+            Thread.ofVirtual().start(() -> forward(client, api, () -> false));
+            forward(api, client, () -> losesResponse.getAndSet(false));
         } catch (IOException e) {
             // the agent is down
         }
     }
 
-    private void forward(Socket from, Socket to) {
+    private void forward(Socket from, Socket to, BooleanSupplier cuts) {
         try (from;
                 to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            byte[] buffer = new byte[8192];
+            int length = from.getInputStream().read(buffer);
+            for (;
+                    length >= 0 && !cuts.getAsBoolean();
+                    length = from.getInputStream().read(buffer)) {
+                if (!isSilent && !silenced.contains(to)) {
+                    to.getOutputStream().write(buffer, 0, length);
+                }
+            }
         } catch (IOException e) {
             // the connection was cut
         }
@@ -62,6 +80,29 @@ final class ConnectionRelay implements AutoCloseable {
         for (Socket socket : open) {
             socket.close();
         }
+    }
+
+    /** Cuts the connection on which the agent next responds, after it has applied the request. */
+    void loseNextResponse() {
+        losesResponse.set(true);
+    }
+
+    /** Cuts all connections, including new ones, while an action runs. */
+    void cutDuring(Runnable action) throws IOException {
+        refuses = true;
+        cut();
+        action.run();
+        refuses = false;
+    }
+
+    /** Starts or stops discarding all data, which leaves the connections open. */
+    void setSilent(boolean silent) {
+        isSilent = silent;
+    }
+
+    /** Discards all further data on the open connections. New ones work. */
+    void silenceOpenConnections() {
+        silenced.addAll(open);
     }
 
     @Override

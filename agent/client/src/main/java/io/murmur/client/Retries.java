@@ -1,0 +1,75 @@
+package io.murmur.client;
+
+import io.murmur.client.internal.Request;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Retries a request while that is safe and may succeed.
+ *
+ * @param max the number of attempts after the first
+ */
+record Retries(int max) {
+    static final Retries DEFAULT = new Retries(3);
+
+    /** The problems that usually pass within seconds. */
+    private static final Set<String> TRANSIENT = Set.of(
+            "unreachable",
+            "busy",
+            "bodies",
+            "events",
+            "contended",
+            "joining",
+            "no-quorum",
+            "not-running",
+            "outcome-unknown");
+
+    private static final long BACKOFF_MILLIS_MIN = 100;
+
+    /** This is also the {@code Retry-After} of an agent. */
+    private static final long BACKOFF_MILLIS_MAX = 1_000;
+
+    Retries {
+        if (max < 0) {
+            throw new IllegalArgumentException("the number of retries must not be negative: " + max);
+        }
+    }
+
+    /** @throws OutcomeUnknownException if a write fails after any attempt that may have been applied */
+    <T> T run(Request.Effect effect, Duration timeout, Supplier<T> attempt) {
+        long startNanos = System.nanoTime();
+        MurmurException unknown = null;
+        for (int retries = 0; ; retries++) {
+            try {
+                return attempt.get();
+            } catch (TooFewCopiesException e) {
+                throw e; // applied for certain
+            } catch (MurmurException e) {
+                if (effect != Request.Effect.NONE && e.mayHaveBeenApplied()) {
+                    unknown = e;
+                }
+                boolean isSafe = unknown == null || effect == Request.Effect.IDEMPOTENT;
+                boolean mayRetry = retries < max && System.nanoTime() - startNanos < timeout.toNanos();
+                if (!(isSafe && mayRetry && TRANSIENT.contains(e.kind()))) {
+                    throw unknown == null ? e : new OutcomeUnknownException(unknown);
+                }
+                backOff(e.isThrottled() ? BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MIN << Math.min(retries, 3), unknown);
+            }
+        }
+    }
+
+    private static void backOff(long millis, @Nullable MurmurException unknown) {
+        try {
+            new CountDownLatch(1)
+                    .await(millis + ThreadLocalRandom.current().nextLong(millis / 2), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            MurmurException interrupted = MurmurException.interrupted(e);
+            throw unknown == null ? interrupted : new OutcomeUnknownException(unknown);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.murmur.client.merging;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.client.common.Watch;
+import io.murmur.client.internal.Json;
+import io.murmur.client.internal.Request;
+import java.math.BigInteger;
+import java.util.UUID;
+
+/**
+ * A counter to which any agent can add. Concurrent additions may take the sum beyond a {@code long}. Its methods then
+ * return the nearest one, except {@link #getExact}.
+ */
+public final class SwarmCounter {
+    private final MergingValues values;
+    private final String name;
+
+    SwarmCounter(MergingValues values, String name) {
+        this.values = values;
+        this.name = name;
+    }
+
+    /** Adds an amount, and returns the value at this agent. The addition has a random id, so retries count once. */
+    public long add(long amount) {
+        return add(amount, UUID.randomUUID().toString());
+    }
+
+    /**
+     * Adds an amount, unless this agent has recently counted an addition with the same id. Returns the value at this agent.
+     *
+     * @param id up to 256 bytes
+     */
+    public long add(long amount, String id) {
+        String body = Json.object().put("amount", amount).put("id", id).toString();
+        return nearest(
+                values.write(Request.post("counters", name).withBody(body).idempotent()));
+    }
+
+    /** Returns the value at this agent. */
+    public long get() {
+        return nearest(read());
+    }
+
+    /** Returns the value at this agent, even beyond the range of a {@code long}. */
+    public BigInteger getExact() {
+        return read().path("value").bigIntegerValue();
+    }
+
+    private JsonNode read() {
+        return values.agent().send(Request.get("counters", name));
+    }
+
+    /** Watches the value: the current one, then each new one. Additions in quick succession appear as one. */
+    public Watch<Long> watch() {
+        return values.agent().watchState(Request.get("counters", name, "watch"), "value", SwarmCounter::nearest);
+    }
+
+    private static long nearest(JsonNode document) {
+        JsonNode value = document.path("value");
+        if (value.canConvertToLong()) {
+            return value.asLong();
+        }
+        return value.bigIntegerValue().signum() < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
+    }
+}

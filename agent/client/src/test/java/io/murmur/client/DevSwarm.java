@@ -1,0 +1,98 @@
+package io.murmur.client;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.client.common.Watch;
+import io.murmur.client.internal.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** The swarm of {@code murmur dev}, in a child process. All tests share one, so each uses names of its own. */
+final class DevSwarm implements AutoCloseable {
+    static final int SIZE = 4;
+
+    private final Process process;
+    private final List<URI> apis = new ArrayList<>();
+
+    /** Passes the swarm to the constructors of tests. It stops after the last test. */
+    static final class Shared implements ParameterResolver {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == DevSwarm.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getRoot()
+                    .getStore(ExtensionContext.Namespace.GLOBAL)
+                    .getOrComputeIfAbsent(DevSwarm.class, _ -> new DevSwarm(), DevSwarm.class);
+        }
+    }
+
+    private DevSwarm() {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(List.of("io.murmur.sidecar.Main", "dev", "" + SIZE, "--port", "0", "--json"));
+        try {
+            process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            String line = Objects.requireNonNull(process.inputReader().readLine(), "murmur dev did not start");
+            new ObjectMapper()
+                    .readTree(line)
+                    .path("agents")
+                    .forEach(agent -> apis.add(URI.create(agent.path("api").asText())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String uniqueName() {
+        return "n" + UUID.randomUUID();
+    }
+
+    /** Returns a client that outlasts an election on a busy machine. */
+    MurmurClient client(int agent) {
+        return MurmurClient.at(apis.get(agent).toString()).withRetries(10);
+    }
+
+    ConnectionRelay relay(int agent) throws IOException {
+        return new ConnectionRelay(apis.get(agent).getPort());
+    }
+
+    /** Sends a request for which the client has no method. */
+    void send(Request request) {
+        AgentRequests.to(apis.getFirst().toString()).send(request.idempotent());
+    }
+
+    /** Skips events until one matches. */
+    static <T> T first(Watch<T> watch, Predicate<T> wanted) {
+        return StreamSupport.stream(watch.spliterator(), false)
+                .filter(wanted)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        process.onExit().join();
+    }
+}
