@@ -37,10 +37,24 @@ from .errors import (
 )
 from .messages import Event, Gap, Query, QueryResult, Question, Reply
 from .state import Change, Delete, Entry, Field, Holder, LedgerKey, LockState, Put, Snapshot
-from .swarm import Aggregate, Candidate, Chosen, Coverage, Health, Instance, Leader, Member, Nearest, Service, Version
+from .swarm import (
+    Access,
+    Aggregate,
+    Candidate,
+    Chosen,
+    Coverage,
+    Health,
+    Instance,
+    Leader,
+    Member,
+    Nearest,
+    Service,
+    Version,
+)
 from .writes import Batch, Fence, Transaction
 
 __all__ = [
+    "Access",
     "Aggregate",
     "Aggregates",
     "AsyncAggregates",

@@ -36,6 +36,14 @@ class Version:
 
 
 @dataclass(frozen=True, slots=True)
+class Access:
+    """The caller's role: `read`, `write` or `admin`. `tokens` is false if the API trusts every caller."""
+
+    role: str
+    tokens: bool
+
+
+@dataclass(frozen=True, slots=True)
 class Health:
     """The agent's health. `troubles` maps each health problem to its explanation."""
 

@@ -9,7 +9,7 @@ from .._clock import Deadline, backoff
 from .._endpoint import Endpoint
 from .._wire import ServerEvent, Where, conditions, query, read_document
 from ..errors import OutcomeUnknown, Unavailable
-from ..swarm import Chosen, Health, Leader, Version
+from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import AsyncAggregates
 from .connection import AsyncConnection
 from .discovery import AsyncMembers, AsyncServices, AsyncTags
@@ -122,6 +122,10 @@ class AsyncClient:
     async def version(self) -> Version:
         document = await self._connection.get("version")
         return Version(document["version"], document["agent"], document["name"], document["address"])
+
+    async def access(self) -> Access:
+        document = await self._connection.get("access")
+        return Access(document["role"], document["tokens"])
 
     async def health(self) -> Health:
         return Health._read(await self._connection.get("health"))

@@ -10,7 +10,7 @@ from .._clock import Deadline, backoff
 from .._endpoint import Endpoint
 from .._wire import ServerEvent, Where, conditions, query, read_document
 from ..errors import OutcomeUnknown, Unavailable
-from ..swarm import Chosen, Health, Leader, Version
+from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import Aggregates
 from .connection import Connection
 from .discovery import Members, Services, Tags
@@ -123,6 +123,10 @@ class Client:
     def version(self) -> Version:
         document = self._connection.get("version")
         return Version(document["version"], document["agent"], document["name"], document["address"])
+
+    def access(self) -> Access:
+        document = self._connection.get("access")
+        return Access(document["role"], document["tokens"])
 
     def health(self) -> Health:
         return Health._read(self._connection.get("health"))

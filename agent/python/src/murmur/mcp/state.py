@@ -1,0 +1,79 @@
+"""Tools that share state, as gossiped entries."""
+
+from dataclasses import dataclass
+from typing import Annotated, NotRequired
+
+from pydantic import Field
+from typing_extensions import TypedDict
+
+from .. import AsyncClient, Entry
+from .results import Limit, Listing, Result, head, listing, preview, value_text
+
+Key = Annotated[str, Field(min_length=1, description="The key. Slashes group keys, as in `plan/step-1`.")]
+
+
+class StateValue(Result):
+    found: bool
+    value: NotRequired[str]
+
+
+class StateItem(TypedDict):
+    key: str
+    preview: str
+
+
+class StateItems(Listing[StateItem]): ...
+
+
+class Written(TypedDict):
+    version: str
+
+
+class Deleted(TypedDict):
+    existed: bool
+
+
+@dataclass
+class StateTools:
+    client: AsyncClient
+
+    async def read_state(self, key: Key) -> StateValue:
+        """Read a key of the state that all agents share. A write at another agent takes a moment to arrive."""
+        entry = await self.client.entries.get(key)
+        result = StateValue(found=entry is not None, partial=False)
+        if entry is not None:
+            result["value"] = value_text(entry.value, result)
+        return result
+
+    async def list_state(
+        self,
+        prefix: Annotated[str, Field(description="Only keys that start with this.")] = "",
+        after: Annotated[str, Field(description="Continue after this key.")] = "",
+        limit: Limit = 50,
+    ) -> StateItems:
+        """List keys of the shared state in order, each with the start of its value. `read_state` reads a value."""
+        entries = await head((entry async for entry in self.client.entries.list(prefix) if entry.key > after), limit)
+        return listing(map(_item, entries), limit, "Pass the last key as `after`.")
+
+    async def write_state(
+        self,
+        key: Key,
+        value: Annotated[str, Field(description="Any text, such as JSON.")],
+        ttl_seconds: Annotated[int | None, Field(ge=1, description="Delete the key after this time.")] = None,
+    ) -> Written:
+        """Write a key of the state that all agents share, replacing its value.
+
+        Of concurrent writes the last wins, so do not use a key to decide who does something: use `claim_task`.
+        """
+        return {"version": (await self.client.entries.put(key, value, ttl=ttl_seconds)).version}
+
+    async def delete_state(self, key: Key) -> Deleted:
+        """Delete a key of the shared state, for all agents."""
+        return {"existed": await self.client.entries.delete(key)}
+
+
+def _item(entry: Entry) -> StateItem:
+    # A key need not be UTF-8.
+    key = entry.key.encode(errors="replace").decode()
+    text = "(a large value)" if entry.content is None else entry.content.decode(errors="replace")
+    return {"key": key, "preview": preview(text)}
