@@ -27,6 +27,7 @@ class StartIT {
             "h2.mvstore.MVStore ",
             "apache.ratis.",
             "corretto.",
+            "jdk.jfr.internal.MetadataRepository ",
             "netty.channel.epoll.Native ",
             "HttpServerCodec ",
             "sidecar.http.RouteTable ");

@@ -21,6 +21,8 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
@@ -29,13 +31,16 @@ public final class EventLoops {
     static {
         // Otherwise Netty finds SLF4J, which only the ledger needs, and loads it in every agent.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-        // Netty derives channel ids from a MAC address, and logs a warning on a machine that has only loopback.
-        String machine = "io.netty.machineId";
-        if (System.getProperty(machine) == null) {
-            System.setProperty(machine, "00:00:00:00:00:00:00:01");
-            var _ = DefaultChannelId.newInstance(); // reads the property, once
-            System.clearProperty(machine);
-        }
+        // Netty reads these once, as it creates the first channel id. They are then removed, for an embedding JVM.
+        Map<String, String> absent = new HashMap<>();
+        // It derives channel ids from a MAC address, and logs a warning on a machine that has only loopback.
+        absent.put("io.netty.machineId", "00:00:00:00:00:00:00:01");
+        // The events of its allocator would load the flight recorder.
+        absent.put("io.netty.jfr.enabled", "false");
+        absent.keySet().removeAll(System.getProperties().stringPropertyNames());
+        System.getProperties().putAll(absent);
+        var _ = DefaultChannelId.newInstance();
+        absent.keySet().forEach(System::clearProperty);
     }
 
     private EventLoops() {}
