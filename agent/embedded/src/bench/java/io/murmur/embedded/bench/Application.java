@@ -78,11 +78,11 @@ final class Application {
         }
     }
 
-    private static void memory() throws IOException, InterruptedException {
-        Thread.sleep(SETTLE);
+    private static void memory() throws IOException {
+        idle(SETTLE);
         double resident = residentMegabytes();
         System.gc();
-        Thread.sleep(SETTLE.dividedBy(3)); // the collector returns memory in the background
+        idle(SETTLE.dividedBy(3)); // the collector returns memory in the background
         double collected = residentMegabytes();
         long live = 0;
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
@@ -95,6 +95,13 @@ final class Application {
         print("resident, MB", resident);
         print("resident after a full collection, MB", collected);
         print("live heap and metaspace, MB", live / 1e6);
+    }
+
+    private static void idle(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        while (end - System.nanoTime() > 0) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
     }
 
     private static double residentMegabytes() throws IOException {
