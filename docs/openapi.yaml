@@ -1975,6 +1975,36 @@ paths:
                 $ref: "#/components/schemas/Patterns"
         default:
           $ref: "#/components/responses/Problem"
+  /v1/tree/{id}:
+    get:
+      operationId: getTreeById
+      summary: "Returns any group of the tree, or with `top` the highest, and its children. The answer may be up to a minute old."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The id of a group of any level, or `top`."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Subtree"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `flat`: This swarm has no leaders."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/tree:
     get:
       operationId: getTree
@@ -4983,6 +5013,12 @@ paths:
       operationId: getServices
       summary: Lists the services of the swarm.
       parameters:
+        - name: agent
+          in: query
+          required: false
+          description: Counts only the instances at the agent with this id.
+          schema:
+            type: string
         - name: group
           in: query
           required: false
@@ -5025,6 +5061,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Services"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services/{service}:
@@ -8267,6 +8306,37 @@ components:
         machine:
           type: string
           description: "for `call`: the name of the state machine"
+    Subtree:
+      description: "One unit of the tree, and its children."
+      type: object
+      required:
+        - unit
+        - above
+        - children
+        - members
+        - coverage
+      properties:
+        unit:
+          $ref: "#/components/schemas/Unit"
+          description: the requested unit
+        above:
+          type: array
+          items:
+            type: string
+          description: "the ids of the units above it, from the top down"
+        children:
+          type: array
+          items:
+            $ref: "#/components/schemas/Unit"
+          description: "the units or groups one level below, by id; empty at level 0"
+        members:
+          type: array
+          items:
+            $ref: "#/components/schemas/Member"
+          description: "at level 0, up to 160 members without their tags, the live ones first; otherwise empty"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: the part of the swarm that responded
     Summary:
       description: "Totals for all agents below a group, as known to its leader."
       type: object
@@ -8496,6 +8566,50 @@ components:
         reason:
           type: string
           description: a human-readable explanation
+    Unit:
+      description: "A group of agents, or a higher group with everything below it."
+      type: object
+      required:
+        - id
+        - level
+        - zone
+        - term
+        - groups
+        - live
+        - dead
+      properties:
+        id:
+          type: string
+          description: 16 hexadecimal digits
+        level:
+          type: integer
+          format: int32
+          description: 0 for a group of agents
+        zone:
+          type: string
+          description: the zone of most agents below it; empty if not configured
+        term:
+          type: integer
+          format: int64
+          description: the number of the last election
+        leader:
+          type: string
+          description: the id of its leader; absent if none is known
+        leaderName:
+          type: string
+          description: the name of its leader; absent if unknown
+        groups:
+          type: integer
+          format: int32
+          description: the number of groups of agents in it that responded
+        live:
+          type: integer
+          format: int32
+          description: the number of their members that are alive or suspect
+        dead:
+          type: integer
+          format: int32
+          description: the number of their members that are dead
     ValueNames:
       description: A page of the names of one kind.
       type: object

@@ -32,7 +32,12 @@ public record GatherContext(
 
     /** Returns what the agent knows of its group. */
     public GroupState group() {
-        return new GroupState(local.group(), local.roster(), facts.current(local.state()), local.state());
+        return new GroupState(
+                local.group(),
+                local.roster(),
+                facts.current(local.state()),
+                local.state(),
+                groups.tree().chain());
     }
 
     /** Returns what the agent knows to be wrong with its list of the members, or groups, at a level. */

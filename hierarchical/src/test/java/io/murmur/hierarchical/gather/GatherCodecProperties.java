@@ -14,7 +14,9 @@ import io.murmur.hierarchical.gather.query.GatherQuery;
 import io.murmur.hierarchical.gather.query.HolderQuery;
 import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.ServiceQuery;
 import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.hierarchical.gather.query.UnitQuery;
 import io.murmur.hierarchical.summary.Shape;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.SelectionRequest;
@@ -48,6 +50,8 @@ class GatherCodecProperties {
                 new TallyQuery(FILTER, TallyQuery.By.KEYS),
                 new HolderQuery(Hash.of(1, 2, 3, 4), 9),
                 new AggregateQuery(new Definition("disk/é", Shape.top(3), true), -2),
+                new UnitQuery(-3),
+                new ServiceQuery("a", 5, -7),
                 new ForgetQuery(-1));
         Arbitrary<Share> shares =
                 Arbitraries.of(Share.SWARM, new Share(0, 3, List.of()), new Share(2, -3, List.of(1L, -1L)));

@@ -12,6 +12,7 @@ import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.MemberQuery;
 import io.murmur.hierarchical.gather.query.Page;
 import io.murmur.hierarchical.gather.query.PagedQuery;
+import io.murmur.hierarchical.gather.query.UnitQuery;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.protocol.agent.Outcome;
@@ -105,6 +106,31 @@ class GatherScenarioTest {
                         .sorted(Long::compareUnsigned)
                         .toList(),
                 listed);
+    }
+
+    @Test
+    void descendingFromTheTopReachesEveryAgentOnce() {
+        GrownTree tree = tree(4);
+        List<Long> found =
+                descend(tree, tree.hierarchy(0).tree().chain().getLast().group(), List.of());
+        assertEquals(SIZE, found.size());
+        assertEquals(ids(tree.agents(_ -> true)), Set.copyOf(found));
+        assertEquals(List.of(), tree.gather(0, new UnitQuery(1)).answer().units());
+    }
+
+    /** Returns the agents below a unit, and checks each unit's ancestors, counts and leader on the way. */
+    private static List<Long> descend(GrownTree tree, long id, List<Long> above) {
+        UnitQuery.Answer answer = tree.gather(SIZE - 1, new UnitQuery(id)).answer();
+        List<Long> units = answer.units().stream().map(UnitQuery.Unit::id).toList();
+        List<Long> path = Stream.concat(above.stream(), Stream.of(id)).toList();
+        assertEquals(path, units.subList(0, path.size()));
+        List<Long> agents = new ArrayList<>();
+        answer.members().forEach(member -> agents.add(member.id()));
+        units.subList(path.size(), units.size()).forEach(child -> agents.addAll(descend(tree, child, path)));
+        UnitQuery.Unit unit = answer.units().get(above.size());
+        assertEquals(agents.size(), unit.live());
+        assertTrue(agents.contains(unit.leader()) && !unit.leaderName().isEmpty(), unit::toString);
+        return agents;
     }
 
     @Test

@@ -1,10 +1,13 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.hierarchical.gather.query.Page;
+import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.hierarchical.gather.query.ServiceQuery;
 import io.murmur.hierarchical.index.ServiceIndex;
 import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.gather.Covered;
 import io.murmur.sidecar.gather.GatherRequest;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.GatheredServices.Result;
 import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
@@ -53,6 +56,17 @@ record ServicePages(Node node, Services services) {
         List<ServiceDocument> page = first(all, end, limit);
         return new ServicesDocument(
                 page, end != null || page.size() < all.size() ? page.getLast().name() : null, coverage);
+    }
+
+    /** Returns up to {@code limit} services of one agent whose names follow {@code after}. */
+    ServicesDocument servicesAt(long agent, String after, int limit, GatherRequest scope) throws ApiException {
+        Covered<Page<ServiceQuery.Row>> gathered =
+                scope.run(node, new ServiceQuery(after, Math.min(limit, PagedQuery.LIMIT_MAX), agent));
+        List<ServiceDocument> page = gathered.answer().rows().stream()
+                .map(row -> new ServiceDocument(row.name(), row.healthy(), row.instances()))
+                .toList();
+        return new ServicesDocument(
+                page, gathered.answer().more() ? page.getLast().name() : null, gathered.coverage());
     }
 
     /** Returns one page of the matching instances that follow {@code after}. */

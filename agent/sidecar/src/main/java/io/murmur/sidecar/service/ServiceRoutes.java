@@ -8,6 +8,7 @@ import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 import io.murmur.hierarchical.gather.query.PagedQuery;
 import io.murmur.hierarchical.index.ServiceIndex;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.gather.GatherParameters;
 import io.murmur.sidecar.gather.GatherRequest;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
@@ -62,6 +63,9 @@ public final class ServiceRoutes implements Feature {
             new Range(1, PagedQuery.LIMIT_MAX),
             null);
 
+    private static final Parameter AGENT =
+            Parameter.query("agent", "Counts only the instances at the agent with this id.");
+
     private final Node node;
     private final Services services;
     private final ServicePages pages;
@@ -79,8 +83,9 @@ public final class ServiceRoutes implements Feature {
         return List.of(
                 Route.get("/v1/services", this::list)
                         .summary("Lists the services of the swarm.")
-                        .parameters(GROUP, WITHIN, LIMIT, AFTER)
-                        .responds(ServicesDocument.class),
+                        .parameters(AGENT, GROUP, WITHIN, LIMIT, AFTER)
+                        .responds(ServicesDocument.class)
+                        .problems(ProblemKind.NOT_RUNNING),
                 Route.get("/v1/services/{service}", this::lookUp)
                         .summary(
                                 "Returns the instances of a service: the nearest, or with `limit` or `after` all of them in pages.")
@@ -108,6 +113,14 @@ public final class ServiceRoutes implements Feature {
         }
         int unpaged = services.asksOtherGroups() ? ALL : Integer.MAX_VALUE;
         int limit = request.sent(LIMIT) == null ? unpaged : request.number(LIMIT);
+        String agent = request.text(AGENT);
+        if (agent != null) {
+            long id = GatherParameters.id(agent).orElse(0);
+            if (id == 0) {
+                throw new ApiException(Problem.badRequest("agent must be an id of 16 hexadecimal digits"));
+            }
+            return ApiResponse.json(200, pages.servicesAt(id, after, limit, GatherRequest.of(request)));
+        }
         return ApiResponse.json(200, pages.services(after, limit, GatherRequest.of(request)));
     }
 

@@ -6,6 +6,7 @@ import static io.murmur.sidecar.http.ProblemKind.FLAT;
 import static io.murmur.sidecar.http.ProblemKind.KEY_SIZE;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
+import static io.murmur.sidecar.http.ProblemKind.PARTIAL;
 import static io.murmur.sidecar.http.ProblemKind.UNCOUNTED;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
@@ -28,6 +29,7 @@ import io.murmur.sidecar.swarm.PatternDocuments.PatternsDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.swarm.UnitDocuments.SubtreeDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -43,7 +45,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
 
     @Override
     public List<Route> routes() {
-        return Stream.of(countRoutes(), observationRoutes(), leaderRoutes(new Trees(node)))
+        return Stream.of(countRoutes(), observationRoutes(), unitRoutes(new Units(node)), leaderRoutes(new Trees(node)))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -72,6 +74,17 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
                 Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))
                         .summary("Lists the patterns of collective behaviour in the swarm.")
                         .responds(PatternsDocument.class));
+    }
+
+    private static List<Route> unitRoutes(Units units) {
+        return List.of(Route.get(
+                        "/v1/tree/{id}",
+                        request -> ApiResponse.json(
+                                200, units.describe(new String(request.key(), StandardCharsets.UTF_8))))
+                .summary(
+                        "Returns any group of the tree, or with `top` the highest, and its children. The answer may be up to a minute old.")
+                .responds(SubtreeDocument.class)
+                .problems(FLAT, NOT_FOUND, PARTIAL, NOT_RUNNING));
     }
 
     private List<Route> leaderRoutes(Trees trees) {

@@ -13,6 +13,8 @@ public final class Queries {
     static final int INSTANCES = 6;
     static final int SERVICES = 7;
     static final int AGGREGATE = 8;
+    static final int UNIT = 9;
+    static final int AGENT_SERVICES = 10;
 
     private Queries() {}
 
@@ -32,6 +34,8 @@ public final class Queries {
             case INSTANCES -> InstanceQuery.readQuery(from);
             case SERVICES -> new ServiceQuery(Fields.text(from), from.u16());
             case AGGREGATE -> new AggregateQuery(Definition.read(from), from.u64());
+            case UNIT -> new UnitQuery(from.u64());
+            case AGENT_SERVICES -> new ServiceQuery(Fields.text(from), from.u16(), from.u64());
             default -> throw new IllegalArgumentException("unknown kind of query: " + code);
         };
     }

@@ -9,10 +9,16 @@ import java.util.List;
  * Lists services in the order of their names. A page's totals count instances.
  *
  * @param after the last name of the previous page; empty for the first page
+ * @param agent the agent whose instances count; 0 for all agents
  */
-public record ServiceQuery(String after, int limit) implements PagedQuery<ServiceQuery.Row> {
+public record ServiceQuery(String after, int limit, long agent) implements PagedQuery<ServiceQuery.Row> {
     public ServiceQuery {
         PagedQuery.requireLimit(limit);
+    }
+
+    /** Lists the services of all agents. */
+    public ServiceQuery(String after, int limit) {
+        this(after, limit, 0);
     }
 
     /** A service, and the number of its instances at live agents. */
@@ -25,7 +31,7 @@ public record ServiceQuery(String after, int limit) implements PagedQuery<Servic
 
     @Override
     public Page<Row> answer(GroupState group) {
-        List<InstanceRow> all = InstanceRow.select(group, (_, _) -> true);
+        List<InstanceRow> all = InstanceRow.select(group, (_, facts) -> agent == 0 || facts.owner() == agent);
         List<Row> rows = all.stream()
                 .filter(instance -> instance.name().compareTo(after) > 0)
                 .map(instance -> new Row(instance.name(), 1, instance.healthy() ? 1 : 0))
@@ -45,7 +51,12 @@ public record ServiceQuery(String after, int limit) implements PagedQuery<Servic
 
     @Override
     public void write(RecordWriter to) {
-        to.u8(Queries.SERVICES).text(after).u16(limit);
+        to.u8(agent == 0 ? Queries.SERVICES : Queries.AGENT_SERVICES)
+                .text(after)
+                .u16(limit);
+        if (agent != 0) {
+            to.u64(agent);
+        }
     }
 
     @Override
