@@ -201,7 +201,7 @@ class ArchiveTest(WorkspaceTest):
         self.assertEqual(200, request("http://127.0.0.1:18949/v1/health/ready")[0])
 
     def test_the_page_has_its_bundled_files(self) -> None:
-        for file in "", "page.js", "uplot.js", "uplot.css":
+        for file in "", "page.js", "uplot.js", "uplot.css", "preact.js", "preacthooks.js", "htm.js":
             self.assertEqual(200, self.https(f"{ADA}/ui/{file}")[0], file)
 
     def test_prometheus_scrapes_both_formats(self) -> None:

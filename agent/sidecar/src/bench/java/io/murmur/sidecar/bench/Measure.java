@@ -5,6 +5,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.http.PageFrames;
+import io.murmur.sidecar.http.PageLoad;
 import io.murmur.sidecar.node.Node;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import java.util.Random;
  * Runs the benchmarks of docs/reference/benchmarks.md: {@code join N}, {@code update N}, {@code death N}, {@code load N
  * SECONDS}, {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N},
  * {@code stall N PER_SECOND SECONDS}, {@code services N}, {@code dns INSTANCES}, {@code lookups INSTANCES SECONDS}, {@code counter N SECONDS}, {@code choose N}, {@code page N
- * SECONDS}, {@code unused N OTHER_CHECKOUT}, {@code jmh REGEX}.
+ * SECONDS}, {@code page-load N RUNS}, {@code unused N OTHER_CHECKOUT}, {@code jmh REGEX}.
  */
 public final class Measure {
     private static final Random RANDOM = new Random(7);
@@ -47,6 +48,7 @@ public final class Measure {
             case "counter" -> CounterRace.measure(agents, Integer.parseInt(args[2]));
             case "choose" -> Choosing.measure(agents);
             case "page" -> PageFrames.measure(agents, Integer.parseInt(args[2]));
+            case "page-load" -> PageLoad.measure(agents, Integer.parseInt(args[2]));
             case "unused" -> IdleFootprint.compare(agents, Path.of(args[2]));
             case "idle" -> idle(agents, Integer.parseInt(args[2]));
             default -> throw new IllegalArgumentException("unknown benchmark: " + args[0]);

@@ -34,7 +34,7 @@ public final class PageFrames {
             browser.show(1200, 900, false);
             swarm.change(100);
             browser.open(swarm.address());
-            browser.await("document.querySelector('#writes canvas')");
+            browser.await("document.querySelector('#delays canvas')");
             int millis = Math.min(SAMPLE_MILLIS_MAX, seconds * 1_000 / SAMPLES);
             for (int passed = millis; passed <= seconds * 1_000; passed += millis) {
                 String frames = browser.evaluate(FRAMES.replace("MILLIS", Integer.toString(millis)))

@@ -3,6 +3,7 @@ package io.murmur.sidecar.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,10 +25,13 @@ final class SwarmPage {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** The charting library's files in its WebJar. */
+    /** The libraries' files in their jars. */
     private static final Map<String, String> LIBRARY = Map.of(
             "uplot.js", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.esm.js",
-            "uplot.css", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css");
+            "uplot.css", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css",
+            "preact.js", "/META-INF/resources/webjars/preact/10.26.4/dist/preact.module.js",
+            "preacthooks.js", "/META-INF/resources/webjars/preact/10.26.4/hooks/dist/hooks.module.js",
+            "htm.js", "/META-INF/resources/_static/htm/3.1.1/dist/htm.module.js");
 
     /** Allows only resources from this agent, and forbids turning strings into markup. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
@@ -57,13 +61,21 @@ final class SwarmPage {
         return file.matches() ? file(file.group(1) == null ? "page.html" : file.group(1)) : null;
     }
 
+    /** Preact's hooks import it by its bare name, which needs an import map, and the policy forbids inline scripts. */
+    private static byte[] resolveImport(byte[] module) {
+        return new String(module, StandardCharsets.UTF_8)
+                .replace("from\"preact\"", "from\"./preact.js\"")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
     private static @Nullable ApiResponse file(String name) {
         try (InputStream in = SwarmPage.class.getResourceAsStream(LIBRARY.getOrDefault(name, RESOURCES + name))) {
             if (in == null) {
                 return null;
             }
             String type = TYPES.getOrDefault(name.substring(name.indexOf('.') + 1), "");
-            return ApiResponse.file(type, in.readAllBytes())
+            return ApiResponse.file(
+                            type, name.equals("preacthooks.js") ? resolveImport(in.readAllBytes()) : in.readAllBytes())
                     .withHeader("Content-Security-Policy", POLICY)
                     .withHeader("X-Content-Type-Options", "nosniff")
                     .withHeader("Referrer-Policy", "no-referrer")

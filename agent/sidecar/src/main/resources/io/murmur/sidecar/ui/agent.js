@@ -33,6 +33,12 @@ async function request(path, options) {
   return response;
 }
 
+/** Appends the parameters that have a value to a path. */
+export function withQuery(path, parameters) {
+  const query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => (value ?? '') !== '')).toString();
+  return query ? path + '?' + query : path;
+}
+
 /** Sends a request and returns the JSON response. */
 export async function fetchJson(path, options = {}) {
   return (await request(path, options)).json();
@@ -72,18 +78,23 @@ function pause(millis, signal) {
 }
 
 /**
- * A watch that resumes after a disconnect. A hidden page stops its watches, because a browser shares six connections
+ * A watch that reconnects after a disconnect. A hidden page stops its watches, because a browser shares six connections
  * per agent among all its tabs.
  */
 export class Watch {
   #path;
   #onEvent;
   #onError;
+  #resumes;
   #last = null;
   #controller = null;
 
-  /** @param onError called with the error when the watch is interrupted */
-  constructor(path, onEvent, onError) {
+  /**
+   * @param onError called with the error when the watch is interrupted
+   * @param resumes whether to continue after the last event, rather than from the current state
+   */
+  constructor(path, onEvent, onError, resumes = false) {
+    this.#resumes = resumes;
     this.#path = path;
     this.#onEvent = onEvent;
     this.#onError = onError;
@@ -109,7 +120,7 @@ export class Watch {
         const response = await request(this.#path, {headers, signal});
         await read(response.body, (name, data, id) => {
           millis = BACKOFF_MILLIS.first;
-          this.#last = id;
+          this.#last = this.#resumes ? id ?? this.#last : null;
           this.#onEvent(name, data);
         });
         throw new Error('the agent closed the watch');

@@ -1,6 +1,6 @@
 // A chart of write propagation delays, per second.
 import uPlot from './uplot.js';
-import {span} from './elements.js';
+import {span} from './format.js';
 
 const SECONDS = 120;
 /** The maximum number of samples per second. Later ones are ignored. */
@@ -11,10 +11,23 @@ export class Delays {
   #plot = null;
   #seconds = [];
 
-  constructor(container) {
-    this.#container = container;
-    new ResizeObserver(() => this.#plot?.setSize(this.#size())).observe(container);
+  constructor() {
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#plot?.redraw(false, true));
+  }
+
+  /** Draws into an element every second. Returns a function that stops it; the samples are kept. */
+  attach(container) {
+    this.#container = container;
+    const resizes = new ResizeObserver(() => this.#plot?.setSize(this.#size()));
+    resizes.observe(container);
+    const timer = setInterval(() => document.hidden || this.#draw(), 1_000);
+    this.#draw();
+    return () => {
+      clearInterval(timer);
+      resizes.disconnect();
+      this.#plot?.destroy();
+      this.#plot = null;
+    };
   }
 
   add(millis) {
@@ -22,24 +35,25 @@ export class Delays {
     let last = this.#seconds.at(-1);
     if (last?.at !== now) {
       last = {at: now, delays: []};
-      this.#seconds.push(last);
+      this.#seconds = [...this.#seconds.slice(-SECONDS), last];
     }
     if (last.delays.length < DELAYS_MAX) {
       last.delays.push(millis);
     }
   }
 
+  isEmpty() {
+    return this.#seconds.length === 0;
+  }
+
   #size() {
-    return {width: this.#container.clientWidth, height: 180};
+    return {width: this.#container.clientWidth, height: 150};
   }
 
   /** Draws the last two minutes. */
-  draw() {
+  #draw() {
     const now = Math.floor(Date.now() / 1_000);
     this.#seconds = this.#seconds.filter(second => second.at > now - SECONDS);
-    if (this.#seconds.length === 0 && this.#plot === null) {
-      return;
-    }
     const times = Array.from({length: SECONDS}, (_, i) => now - SECONDS + 1 + i);
     const median = new Array(SECONDS).fill(null);
     const slowest = new Array(SECONDS).fill(null);
@@ -61,7 +75,7 @@ export class Delays {
       ...this.#size(),
       cursor: {drag: {x: false, y: false}},
       scales: {y: {range: (_, least, most) => [0, Math.max(10, most * 1.1)]}},
-      axes: [{...axis, space: 80}, {...axis, size: 60, values: (_, values) => values.map(span)}],
+      axes: [{...axis, size: 30, space: 90, values: (_, values) => values.map(at => new Date(1_000 * at).toLocaleTimeString('en-GB'))}, {...axis, size: 60, values: (_, values) => values.map(span)}],
       series: [{label: 'time', value: '{HH}:{mm}:{ss}'}, line('median', 'write'), line('slowest', 'suspect')],
     }, [[], [], []], this.#container);
   }

@@ -1,62 +1,62 @@
-// A form that writes and deletes entries, if the token permits it.
-import {fetchJson, hasToken, ApiError} from './agent.js';
-import {command, make} from './elements.js';
-import {path, words} from './entries.js';
-import * as swarm from './swarm.js';
+// A form that writes and deletes an entry, if the token permits it.
+import {fetchJson, hasToken} from './agent.js';
+import {Command} from './command.js';
+import {addressOf, path} from './entries.js';
+import {html, useJson, useState} from './view.js';
 
-/** Renders the editor into an element. Returns a function that loads an entry into it. */
-export function fill(container) {
-  const key = make('input', {id: 'key', autocomplete: 'off', spellcheck: 'false', required: true});
-  const value = make('textarea', {id: 'value', rows: '3', spellcheck: 'false'});
-  const drop = make('button', {type: 'button'}, 'Delete');
-  const status = make('p', {role: 'status', class: 'reason'});
-  const same = make('div');
-  const form = make('form', {hidden: true, class: 'editor'}, make('h3', {}, 'Write'), make('label', {for: 'key'}, 'Key'), key,
-    make('label', {for: 'value'}, 'Value'), value, make('div', {class: 'row'}, make('button', {}, 'Write'), drop), status, same);
-  container.append(form);
-  let edited = null;
+/** The agent refuses a page's writes without a token, even if programs need none. */
+export function useMayWrite() {
+  return ['write', 'admin'].includes(useJson(hasToken() ? 'access' : null, () => false).data?.role);
+}
 
-  const wanted = () => ({key: key.value, scope: 'swarm'});
+/**
+ * @param name the key, or its start if it is not fixed
+ * @param entry the key's current entry, if any
+ */
+export function Editor({name, entry, fixed}) {
+  const [key, setKey] = useState(name);
+  const [opened, setOpened] = useState(entry);
+  const [value, setValue] = useState(entry?.value ?? '');
+  const [outcome, setOutcome] = useState({});
 
   /** Replaces only what the user saw: the version that was opened, or no entry. */
-  function condition() {
-    return edited !== null && edited.key === key.value ? {'If-Match': '"' + edited.version + '"'} : {'If-None-Match': '*'};
-  }
-
-  async function send(options, done) {
+  async function send(method, body, done) {
+    const headers = opened ? {'If-Match': '"' + opened.version + '"'} : {'If-None-Match': '*'};
     try {
-      edited = await fetchJson(path('entries', wanted()), options);
-      status.textContent = done;
+      const written = await fetchJson(path('entries', {key}), {method, body, headers});
+      setOpened(method === 'PUT' ? written : undefined);
+      setOutcome({text: done});
+      if (!fixed) {
+        location.replace(addressOf(written));
+      }
     } catch (error) {
-      status.textContent = error instanceof ApiError && error.kind === 'precondition'
-        ? 'This key has a newer value. Open it from the list to review it first.' : error.message;
+      const conflict = error.kind === 'precondition';
+      setOutcome({failed: true, conflict, text: !conflict ? error.message : fixed ? 'This key has changed since you opened it.' : 'This key exists already.'});
     }
   }
 
-  function mirror() {
-    const all = key.value === '' ? null : words('put', wanted(), value.value);
-    same.replaceChildren(...(all ? [command(...all)] : []));
-  }
-
-  form.addEventListener('submit', event => {
+  function submit(event) {
     event.preventDefault();
-    send({method: 'PUT', body: value.value, headers: condition()}, 'Written. The value is spreading.');
-  });
-  drop.addEventListener('click', () => {
-    if (form.reportValidity()) {
-      send({method: 'DELETE', headers: edited?.key === key.value ? condition() : {}}, 'Deleted. The deletion is spreading.');
-    }
-  });
-  form.addEventListener('input', mirror);
-  swarm.on('watching', () => form.hidden = !hasToken());
+    send('PUT', value, 'Written. The value is spreading.');
+  }
 
-  return entry => {
-    if (entry.key !== undefined && entry.value !== undefined && !entry.writers) {
-      edited = entry;
-      key.value = entry.key;
-      value.value = entry.value;
-      status.textContent = '';
-      mirror();
-    }
-  };
+  function reopen() {
+    setOpened(entry);
+    setValue(entry?.value ?? '');
+    setOutcome({});
+  }
+
+  return html`<form class="editor" onSubmit=${submit}>
+    ${!fixed && html`<label for="key">Key</label>
+      <input id="key" autocomplete="off" spellcheck=${false} required value=${key} onInput=${event => setKey(event.target.value)}/>`}
+    <label for="value">Value</label>
+    <textarea id="value" rows="4" spellcheck=${false} value=${value} onInput=${event => setValue(event.target.value)}/>
+    <div class="row">
+      <button class="primary">Write</button>
+      ${opened && html`<button type="button" class="bad" onClick=${() => send('DELETE', undefined, 'Deleted. The deletion is spreading.')}>Delete</button>`}
+      ${fixed && outcome.conflict && html`<button type="button" onClick=${reopen}>Load the current value</button>`}
+    </div>
+    <p role="status" class=${outcome.failed ? 'bad' : ''}>${outcome.text}</p>
+    ${key && html`<${Command} words=${['put']} operands=${[key, value]}/>`}
+  </form>`;
 }

@@ -1,5 +1,12 @@
-// Formats entries, including those with binary keys.
-import {shorten} from './elements.js';
+// Formats and addresses entries, including those with binary keys and those that only some agents may write.
+import {href} from './address.js';
+import {withQuery} from './agent.js';
+import {shorten, textOf} from './format.js';
+
+/** Returns the field that names an entry. */
+function field(entry) {
+  return entry.writers ? 'name' : 'key';
+}
 
 /** Returns whether this is one of the agents' internal entries. */
 export function isOwn(entry) {
@@ -7,31 +14,39 @@ export function isOwn(entry) {
 }
 
 export function label(entry) {
-  return entry.writers ? entry.name ?? 'base64:' + entry.nameBase64 : entry.key ?? 'base64:' + entry.keyBase64;
+  return textOf(entry, field(entry));
 }
 
 export function content(entry) {
   return entry.kind === 'tombstone' ? 'deleted'
-    : entry.value ?? (entry.valueBase64 === undefined ? entry.referenceBytes + ' bytes' : 'base64:' + entry.valueBase64);
-}
-
-/** Returns the entry's API path under "entries", "proofs" or "convergence". */
-export function path(kind, entry, parameters = {}) {
-  const text = entry.writers ? entry.name : entry.key;
-  const part = text === undefined
-    ? [...atob(entry.writers ? entry.nameBase64 : entry.keyBase64)].map(byte => '%' + byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')
-    : encodeURIComponent(text);
-  const query = new URLSearchParams({...parameters, ...(entry.writers ? {writers: entry.writers.join(',')} : {})}).toString();
-  return kind + '/' + part + (query ? '?' + query : '');
-}
-
-/** Returns the CLI arguments for this entry, or null if its key cannot be typed. */
-export function words(verb, entry, ...more) {
-  const text = entry.writers ? entry.name : entry.key;
-  return text === undefined || /[\x00-\x1f]/.test(text) ? null
-    : [verb, text, ...(entry.writers ? ['--writers', entry.writers.join(',')] : []), ...more];
+    : entry.referenceBytes === undefined || entry.value !== undefined ? textOf(entry, 'value') : entry.referenceBytes + ' bytes';
 }
 
 export function brief(entry) {
   return shorten(content(entry), 60);
+}
+
+/** Returns the entry's API path under "entries", "proofs" or "convergence". */
+export function path(kind, entry, parameters = {}) {
+  const text = entry[field(entry)];
+  const part = text === undefined
+    ? [...atob(entry[field(entry) + 'Base64'])].map(byte => '%' + byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')
+    : encodeURIComponent(text);
+  return withQuery(kind + '/' + part, {...parameters, writers: entry.writers?.join(',')});
+}
+
+/** Returns the address of an entry's view. */
+export function addressOf(entry) {
+  const text = entry[field(entry)];
+  return href('key', text ?? entry[field(entry) + 'Base64'], {writers: entry.writers?.join(','), base64: text === undefined || ''});
+}
+
+/** Returns the fields that identify the entry at an address. */
+export function entryAt(subject, {writers, base64}) {
+  return {[(writers ? 'name' : 'key') + (base64 ? 'Base64' : '')]: subject, writers: writers ? writers.split(',') : undefined};
+}
+
+/** Returns the properties of a Command for this entry. */
+export function commandFor(verb, entry, ...options) {
+  return {words: [verb], operands: [entry[field(entry)]], options: [...(entry.writers ? ['--writers', entry.writers.join(',')] : []), ...options]};
 }

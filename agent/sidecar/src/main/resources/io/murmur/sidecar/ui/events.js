@@ -1,30 +1,27 @@
-// Application events. The panel appears after the first one, and watches only while it is expanded.
-import {Watch} from './agent.js';
-import {command, make, shorten, span, table} from './elements.js';
-import * as swarm from './swarm.js';
+// The application events that reach this agent while the view is open.
+import {Command} from './command.js';
+import {shorten, span, textOf, time} from './format.js';
+import {AgentLink, Card, Heading, Loaded, Table} from './parts.js';
+import {html, useState, useWatch} from './view.js';
 
-export const id = 'events';
-export const title = 'Events';
+const ROWS = 100;
 
-const ROWS = 20;
-
-export function fill(container, shown) {
-  const rows = make('tbody');
-  const status = make('p', {class: 'faint', role: 'status'});
-  const fold = make('details', {}, make('summary', {}, 'Watch the events for this agent'), status,
-    table('events', ['event', 'payload', 'sent by', 'arrived after'], rows));
-  container.append(fold, command('event', '--watch'));
-  const watch = new Watch('events', (name, event) => {
-    status.textContent = rows.rows.length === 0 ? 'Waiting for the next event' : '';
-    if (name === 'event') {
-      rows.prepend(make('tr', {}, make('th', {scope: 'row'}, event.name),
-        make('td', {class: 'value'}, shorten(event.payload ?? 'base64:' + event.payloadBase64, 100)),
-        make('td', {}, swarm.nameOf(event.owner)), make('td', {}, span(event.delayMillis))));
-      status.textContent = '';
-      rows.rows[ROWS]?.remove();
-    }
-  }, error => status.textContent = error.message);
-  fold.addEventListener('toggle', () => fold.open ? watch.start() : watch.stop());
-  swarm.on('watching', on => on && fold.open ? watch.start() : watch.stop());
-  swarm.on('entry', ({entry}) => (entry.name ?? '').startsWith('murmur/event/') && shown(true));
+export function Events() {
+  const [events, setEvents] = useState(undefined);
+  const [error, setError] = useState(null);
+  useWatch('events', (name, event) => {
+    setError(null);
+    setEvents((before = []) => name === 'event' ? [event, ...before.slice(0, ROWS - 1)] : before);
+  }, {onError: setError, resumes: true});
+  return html`<${Heading} title="Events"/><${Card} id="events">
+    <${Loaded} from=${{data: events, error}}>${rows => html`
+      <${Table} rows=${rows} rowKey=${({owner, version}) => owner + version} empty="Waiting for the next event for this agent." columns=${{
+        Event: ({name}) => name,
+        Payload: event => shorten(textOf(event, 'payload'), 200),
+        'Sent by': ({owner}) => html`<${AgentLink} id=${owner}/>`,
+        Sent: ({sentMillis}) => time(sentMillis),
+        'Arrived after': ({delayMillis}) => span(delayMillis),
+      }}/>`}<//>
+    <${Command} words=${['event', '--watch']}/>
+  <//>`;
 }

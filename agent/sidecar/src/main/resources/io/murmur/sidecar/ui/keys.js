@@ -1,100 +1,82 @@
-// The entries of the swarm, each with its proof.
+// The entries of the swarm as folders, and one entry with its proof.
+import {href} from './address.js';
 import {fetchJson} from './agent.js';
-import * as editor from './editor.js';
-import {command, make, number, refill, table} from './elements.js';
-import {brief, content, isOwn, label, path, words} from './entries.js';
-import * as swarm from './swarm.js';
+import {Command, option} from './command.js';
+import {Editor, useMayWrite} from './editor.js';
+import {addressOf, brief, commandFor, content, entryAt, isOwn, label, path} from './entries.js';
+import {Folder, headingOf, useFolder} from './folders.js';
+import {percent, plural, time} from './format.js';
+import {AgentLink, Badge, Card, Disabled, Facts, Heading, joined, Loaded, mono} from './parts.js';
+import {html, useListener, useLoad} from './view.js';
 
-export const id = 'keys';
-export const title = 'Keys and proofs';
+const ROOT = ['Keys', 'keys'];
+const STORE = {
+  path: 'entries',
+  field: 'entries',
+  // The cursor is a key in hexadecimal, and no UTF-8 text has the byte ff.
+  behind: folder => [...new TextEncoder().encode(folder), 0xff].map(byte => byte.toString(16).padStart(2, '0')).join(''),
+};
 
-const PAGE = 50;
-const READ_MILLIS = 1_000;
+export function Keys({subject: folder, query}) {
+  const listing = useFolder(STORE, folder, query);
+  const mayWrite = useMayWrite();
+  useListener('entry', ({entry}) => !isOwn(entry) && label(entry).startsWith(folder) && listing.reload());
+  const link = entry => html`<a class="key" href=${addressOf(entry)}>${entry.key?.slice(folder.length) || label(entry)}</a> ${
+    entry.writers && html`<${Badge} text="has writers"/>`}`;
+  return html`
+    <${Heading} ...${headingOf(ROOT, folder)}>${mayWrite && html`<a class="button" href=${href('new-key', folder)}>New key</a>`}<//>
+    <${Card} id="keys">
+      <${Folder} view="keys" folder=${folder} query=${query} listing=${listing} link=${link} columns=${{
+        Value: brief,
+        'Written by': ({owner}) => html`<${AgentLink} id=${owner}/>`,
+        Written: ({writtenMillis}) => time(writtenMillis),
+      }}/>
+      <${Command} words=${['list']} options=${option('--prefix', folder + (query.q ?? ''))}/>
+    <//>`;
+}
 
-export function fill(container, shown) {
-  const prefix = make('input', {type: 'search', id: 'prefix', autocomplete: 'off', spellcheck: 'false'});
-  const rows = make('tbody');
-  const more = make('button', {type: 'button', hidden: true}, 'more');
-  const none = make('p', {class: 'faint'});
-  const details = make('div', {class: 'details', 'aria-live': 'polite'});
-  container.append(make('label', {for: 'prefix'}, 'Key prefix'), prefix,
-    table('list of keys', ['key', 'value', 'written by'], rows),
-    none, more, details);
-  const edit = editor.fill(container);
-  container.append(command('list'));
-  let limit = PAGE;
-  let waiting = false;
+export function NewEntry({subject: folder}) {
+  return useMayWrite()
+    ? html`<${Heading} title="New key" trail=${headingOf(ROOT, folder + '.').trail}/><${Card}><${Editor} name=${folder}/><//>`
+    : html`<${Disabled} title="New key">The page writes only with a token that has the role <code>write</code>.<//>`;
+}
 
-  async function read() {
-    waiting = false;
-    const filter = prefix.value;
-    try {
-      const query = new URLSearchParams({limit, ...(filter ? {prefix: filter} : {})});
-      const {entries, next} = await fetchJson('entries?' + query);
-      if (filter !== prefix.value) {
-        return;
-      }
-      refill(rows, entries.map(entry => make('tr', {},
-        make('th', {scope: 'row'}, make('button', {type: 'button', class: 'link', click: () => open(entry)}, label(entry))),
-        make('td', {class: 'value'}, brief(entry)), make('td', {}, swarm.nameOf(entry.owner)))));
-      more.hidden = next === undefined;
-      none.textContent = entries.length === 0 ? (filter ? 'No key has this prefix.' : 'There are no keys yet.') : '';
-      shown(true);
-    } catch (error) {
-      none.textContent = error.message;
-    }
-  }
+function Value({wanted, entry}) {
+  // In a tree this asks many agents, so it is repeated only while the entry spreads.
+  const spread = useLoad(entry.version, signal => fetchJson(path('convergence', wanted), {signal}), ({share}) => share < 1).data;
+  return html`
+    <pre tabindex="0">${content(entry)}</pre>
+    <${Facts} facts=${{
+      Written: html`${time(entry.writtenMillis)} by <${AgentLink} id=${entry.owner}/>`,
+      Writers: joined((entry.writers ?? []).map(id => html`<${AgentLink} id=${id}/>`)),
+      Version: mono(String(entry.version)),
+      Expires: entry.lifetime === 'owner' ? 'with the agent that wrote it' : entry.endsMillis ? time(entry.endsMillis) : 'never',
+      'Stored by': spread && 'about ' + percent(spread.share) + ' of the members' + (spread.coverage?.scope === 'group' ? ' of this group' : '')
+        + (spread.coverage?.partial ? ' that responded' : ''),
+    }}/>
+    <${Command} ...${commandFor('get', wanted)}/><${Command} ...${commandFor('convergence', wanted)}/>`;
+}
 
-  async function open(entry) {
-    details.replaceChildren(make('p', {}, 'Requesting a proof'));
-    try {
-      const [proof, {share, coverage}] = await Promise.all([
-        fetchJson(path('proofs', entry, {under: 'swarm'})),
-        fetchJson(path('convergence', entry, {scope: entry.scope})),
-      ]);
-      const now = proof.content;
-      if (now) {
-        edit(now);
-      }
-      const commands = [['get'], ['proof', '--verify', '--under', 'SWARM'], ['convergence']]
-        .map(([verb, ...rest]) => words(verb, entry, ...rest)).filter(Boolean);
-      details.replaceChildren(
-        make('h3', {}, label(entry)),
-        make('pre', {tabindex: '0'}, now ? content(now) : 'deleted'),
-        make('dl', {}, ...[
-          ['written', now ? new Date(now.writtenMillis).toLocaleString() + ' by ' + swarm.nameOf(now.owner) : ''],
-          ['version', now?.version ?? ''],
-          ['expires', now?.endsMillis ? new Date(now.endsMillis).toLocaleString() : now?.lifetime === 'owner' ? 'with the agent that wrote it' : 'never'],
-          ['stored by', 'about ' + number(100 * share) + ' % of the members' + (coverage?.scope === 'group' ? ' of this group' : '')],
-          ['proved', proof.verdict + ' under the swarm root, in ' + number(proof.proofBytes) + ' bytes'],
-          ['swarm root', proof.root],
-        ].flatMap(([name, text]) => [make('dt', {}, name), make('dd', {}, text)])),
-        make('p', {class: 'faint'}, 'All agents that are in sync have this root. To avoid trusting one agent, get the root from another '
-          + '(murmur health) and verify the proof against it with --root:'),
-        ...commands.map(all => command(...all)));
-    } catch (error) {
-      details.replaceChildren(make('p', {class: 'reason'}, error.message));
-    }
-  }
-
-  function soon() {
-    if (!waiting) {
-      waiting = true;
-      setTimeout(read, READ_MILLIS);
-    }
-  }
-
-  prefix.addEventListener('input', read);
-  more.addEventListener('click', () => {
-    limit = Math.min(10_000, limit * 2);
-    read();
-  });
-  swarm.on('entry', ({entry}) => isOwn(entry) || soon());
-  let started = false;
-  swarm.on('members', () => {
-    if (!started) {
-      started = true; // wait for the members, because the list shows writers by name
-      read();
-    }
-  });
+export function Entry({subject, query}) {
+  const wanted = entryAt(subject, query);
+  const proved = useLoad(addressOf(wanted), async signal => fetchJson(path('proofs', wanted, {under: 'swarm'}), {signal}));
+  const mayWrite = useMayWrite();
+  useListener('entry', ({entry}) => label(entry) === label(wanted) && proved.reload());
+  return html`
+    <${Heading} ...${wanted.key === undefined ? {title: label(wanted), trail: [['Keys', href('keys')]]} : headingOf(ROOT, subject)}/>
+    <${Loaded} from=${proved}>${proof => {
+      const entry = proof.content?.kind === 'tombstone' || proof.ended ? undefined : proof.content;
+      return html`<div class="columns">
+        <${Card} id="entry" title="Value">
+          ${entry ? html`<${Value} wanted=${wanted} entry=${entry}/>` : html`<p class="empty">This key has no value.</p>`}
+        <//>
+        <${Card} id="proof" title="Proof">
+          <${Facts} facts=${{Verdict: proof.verdict + ' under the swarm root', Size: plural(proof.proofBytes, 'byte'), 'Swarm root': mono(proof.root)}}/>
+          <p class="faint">All agents that are in sync have this root. To avoid trusting one agent, get the root from another with <code>murmur health</code>, and pass it as <code>--root</code>.</p>
+          <${Command} ...${commandFor('proof', wanted, '--verify', '--under', 'swarm')}/>
+        <//>
+      </div>
+      ${mayWrite && wanted.key !== undefined && (!entry || entry.value !== undefined)
+        && html`<${Card} title="Edit"><${Editor} name=${wanted.key} entry=${entry} fixed/><//>`}`;
+    }}<//>`;
 }

@@ -1,101 +1,114 @@
-// The members of the swarm or, in a tree, of this agent's group: a ring diagram and a searchable list.
-import {command, make, number, plural, rewrite, shorten, table} from './elements.js';
-import * as groups from './groups.js';
+// The members of a group as a ring, and the agents of the swarm as a searchable list.
+import {href} from './address.js';
+import {withQuery} from './agent.js';
+import {Command, option} from './command.js';
+import {number, plural, shortId} from './format.js';
+import {AgentLink, Badge, Card, Heading, Loaded, mono, Pager, Search, Table, tagList} from './parts.js';
 import {Ring} from './ring.js';
 import * as swarm from './swarm.js';
+import {html, useJson, useLayoutEffect, useListener, useRef, useState, useTopic} from './view.js';
 
-export const id = 'members';
-export const title = 'Members';
-
-const LISTED_MAX = 50;
+const PAGE = 50;
 const LIST_MILLIS = 500;
-/** Longer tags would push the other columns out of sight. The search still matches all of them. */
-const TAGS_LENGTH_MAX = 40;
-const COLUMNS = ['name', 'status', 'zone', 'tags', 'address', 'id'];
-const ORDER = {dead: 0, suspect: 1, alive: 2, left: 3};
+/** In a tree each search asks every group, so it waits for a pause in the typing. */
+const TYPING_MILLIS = 300;
+const STATUSES = ['dead', 'suspect', 'alive', 'left'];
 
-const collator = new Intl.Collator('en', {numeric: true});
+/** @param members in ring order */
+export function MemberRing({members, leader}) {
+  const dots = useRef();
+  const lines = useRef();
+  const ring = useRef();
+  const [pointed, setPointed] = useState(null);
+  const present = members.filter(member => member.status !== 'left');
+  useLayoutEffect(() => {
+    ring.current = new Ring(dots.current, lines.current);
+    return () => ring.current.close();
+  }, []);
+  useLayoutEffect(() => ring.current.show(present, leader), [members, leader]);
+  useListener('entry', ({entry}) => entry.owner === swarm.self.id || ring.current.fly(entry.owner, swarm.self.id));
 
-function compare(one, other) {
-  return collator.compare(one.zone, other.zone) || collator.compare(one.name, other.name) || (one.id < other.id ? -1 : 1);
-}
-
-function tags(member) {
-  return Object.entries(member.tags ?? {}).map(tag => tag.join('=')).join(', ');
-}
-
-export function fill(container, shown) {
-  const dots = make('canvas', {role: 'img'});
-  const lines = make('canvas', {'aria-hidden': 'true'});
-  const pointed = make('p', {class: 'pointed faint', 'aria-hidden': 'true'});
-  const filter = make('input', {type: 'search', id: 'member', placeholder: 'name, zone, tag, address or status', autocomplete: 'off', spellcheck: 'false'});
-  const rows = make('tbody');
-  const rest = make('p', {class: 'faint'});
-  const scope = make('p', {class: 'faint', hidden: true}, 'These are the members of this agent’s group. The command below lists the whole swarm.');
-  const counts = Object.fromEntries(['alive', 'suspect', 'dead', 'left'].map(status => [status, make('b')]));
-  container.append(
-    scope, make('div', {class: 'ring'}, dots, lines), pointed,
-    make('ul', {class: 'legend'}, ...Object.entries(counts).map(([status, count]) => make('li', {class: status}, count, ' ' + status)),
-      make('li', {class: 'write'}, 'a write travelling from its author to this agent')),
-    make('label', {for: 'member'}, 'Find members'), filter,
-    table('list of members', COLUMNS, rows),
-    rest, command('members'));
-  const ring = new Ring(dots, lines);
-  let order = [];
-  let sorted = 0;
-  let waiting = false;
-
-  function list() {
-    const wanted = filter.value.trim().toLowerCase();
-    const found = order.filter(member => !wanted
-      || [member.name, member.zone, member.address, member.status, member.id, tags(member)].some(text => text.toLowerCase().includes(wanted)))
-      .sort((one, other) => ORDER[one.status] - ORDER[other.status]);
-    rewrite(rows, found.slice(0, LISTED_MAX).map(member => ({kind: member.status,
-      texts: [member.name + (member.self ? ' (this agent)' : ''), member.status, member.zone, shorten(tags(member), TAGS_LENGTH_MAX), member.address, member.id]})),
-    () => make('tr', {}, make('th', {scope: 'row'}), COLUMNS.slice(1).map(() => make('td'))));
-    rest.textContent = found.length === 0 ? 'No member matches.'
-      : found.length > LISTED_MAX ? 'and ' + number(found.length - LISTED_MAX) + ' more: type to filter' : '';
+  function point(member) {
+    ring.current.mark(member?.id ?? null);
+    setPointed(member);
   }
 
-  function show() {
-    waiting = false;
-    scope.hidden = !swarm.inTree;
-    if (sorted === swarm.order) {
-      order = order.map(member => swarm.members.get(member.id));
-    } else {
-      sorted = swarm.order;
-      order = [...swarm.members.values()].sort(compare);
+  function open(member) {
+    if (member) {
+      location.assign(href('agents', member.id));
     }
-    const here = order.filter(member => member.status !== 'left');
-    ring.show(here, groups.leader());
-    dots.setAttribute('aria-label', plural(here.length, 'member') + ' in a ring; the list below has the same information');
-    for (const [status, count] of Object.entries(counts)) {
-      count.textContent = number(order.filter(member => member.status === status).length);
-    }
-    list();
-    shown(order.length > 0);
   }
 
-  swarm.on('members', () => {
-    if (!waiting) {
-      waiting = true;
-      setTimeout(show, order.length === 0 ? 0 : LIST_MILLIS);
-    }
-  });
-  swarm.on('entry', ({entry}) => {
-    if (swarm.self && entry.owner !== swarm.self.id) {
-      ring.fly(entry.owner, swarm.self.id);
-    }
-  });
-  groups.whenLed(() => ring.show(order.filter(member => member.status !== 'left'), groups.leader()));
-  filter.addEventListener('input', list);
-  lines.addEventListener('pointermove', event => {
-    const member = ring.at(event.offsetX, event.offsetY);
-    ring.mark(member?.id ?? null);
-    pointed.textContent = member ? [member.name, member.status, member.zone, member.address].filter(Boolean).join(' · ') : '';
-  });
-  lines.addEventListener('pointerleave', () => {
-    ring.mark(null);
-    pointed.textContent = '';
-  });
+  const at = event => ring.current.at(event.offsetX, event.offsetY);
+  const counts = STATUSES.map(status => [status, members.filter(member => member.status === status).length]);
+  return html`
+    <div class=${pointed ? 'ring pointing' : 'ring'}>
+      <canvas ref=${dots} role="img" aria-label=${plural(present.length, 'member') + ' in a ring, ordered by zone'}/>
+      <canvas ref=${lines} aria-hidden="true" onPointerMove=${event => point(at(event))} onPointerLeave=${() => point(null)}
+        onClick=${event => open(at(event))}/>
+    </div>
+    <ul class="legend">${pointed ? html`<li>${[pointed.name, pointed.status, pointed.zone, pointed.address].filter(Boolean).join(' · ')}</li>` : [
+      counts.map(([status, count]) => count > 0 && html`<li class=${status}><b>${number(count)}</b> ${status}</li>`),
+      leader && html`<li class="leads">leader</li>`,
+    ]}</ul>`;
+}
+
+export function byStatus(members) {
+  return [...members].sort((one, other) => STATUSES.indexOf(one.status) - STATUSES.indexOf(other.status));
+}
+
+/** @param more further columns */
+export function MemberTable({members, leader, more}) {
+  return html`<${Table} rows=${members} rowKey=${member => member.id} empty="No agent matches." columns=${{
+    Name: ({id, name, self}) => html`<${AgentLink} id=${id} name=${name}/> ${id === leader && html`<${Badge} text="leader"/>`} ${
+      self && html`<${Badge} text="this agent"/>`}`,
+    Status: ({status}) => html`<${Badge} text=${status}/>`,
+    Zone: ({zone}) => zone,
+    Address: ({address}) => mono(address),
+    ...more,
+  }}/>`;
+}
+
+const TAGS = {Tags: ({tags}) => tagList(tags)};
+
+/** In a flat swarm the page has all members, and matches any part of any field. */
+function FlatList({query}) {
+  useTopic('members', LIST_MILLIS);
+  const wanted = (query.q ?? '').trim().toLowerCase();
+  const found = byStatus(swarm.sorted().filter(({name, zone, address, status, id, tags = {}}) => !wanted
+    || [name, zone, address, status, id, ...Object.entries(tags).map(tag => tag.join('='))].some(text => text.toLowerCase().includes(wanted))));
+  const start = Math.max(0, parseInt(query.after) || 0);
+  return html`
+    <${Search} label="Name, zone, tag, address or status" query=${query}/>
+    <${MemberTable} members=${found.slice(start, start + PAGE)} more=${TAGS}/>
+    <p class="faint">${plural(found.length, 'agent')}</p>
+    <${Pager} query=${query} next=${start + PAGE < found.length ? String(start + PAGE) : ''}/>
+    <${Command} words=${['members']}/>`;
+}
+
+/** Returns the parameter of /v1/members that a search stands for. */
+function filterOf(text) {
+  return text.includes('=') ? 'where' : /^[0-9a-f]{16}$/i.test(text) ? 'id' : ['live', 'dead'].includes(text) ? 'status' : 'name';
+}
+
+function TreeList({query}) {
+  const typed = (query.q ?? '').trim();
+  const [text, setText] = useState(typed);
+  useLayoutEffect(() => {
+    const timer = setTimeout(() => setText(typed), TYPING_MILLIS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  const page = useJson(withQuery('members', {[filterOf(text)]: text, limit: PAGE, after: query.after}));
+  return html`
+    <${Search} label="Full name, id, tag=value or dead" query=${query}/>
+    <${Loaded} from=${page}>${({members, total, next}) => html`
+      <${MemberTable} members=${byStatus([...members].sort(swarm.byZoneAndName))}
+        more=${{Group: ({group}) => group && html`<a href=${href('tree', group)}>${mono(shortId(group))}</a>`, ...TAGS}}/>
+      <p class="faint">${total > members.length && number(members.length) + ' of '}${plural(total, 'agent')}</p>
+      <${Pager} query=${query} next=${next}/>`}<//>
+    <${Command} words=${['members']} options=${option('--' + filterOf(text), text)}/>`;
+}
+
+export function Members({query}) {
+  return html`<${Heading} title="Agents"/><${Card} id="members"><${swarm.inTree ? TreeList : FlatList} query=${query}/><//>`;
 }

@@ -1,76 +1,113 @@
-// The entry point. A panel is a module with an id, a title and a fill function. To add one, import it and list it in PANELS.
-import * as events from './events.js';
-import * as groups from './groups.js';
-import * as keys from './keys.js';
-import * as members from './members.js';
-import * as patterns from './patterns.js';
-import * as services from './services.js';
-import * as votes from './votes.js';
-import * as writes from './writes.js';
-import {fetchJson, useToken} from './agent.js';
-import {make} from './elements.js';
-import * as headline from './headline.js';
+// The entry point: the frame around all views, and the choice of a view by its address.
+import {render} from './preact.js';
+import {current, href} from './address.js';
+import {useToken} from './agent.js';
+import {Decision, Decisions} from './decisions.js';
+import {Events} from './events.js';
+import {plural} from './format.js';
+import {Entry, Keys, NewEntry} from './keys.js';
+import {Ledger, LedgerKey, LedgerKeys} from './ledger.js';
+import {Member} from './member.js';
+import {Members} from './members.js';
+import {Overview, Problems} from './overview.js';
+import {Card, Disabled, Heading} from './parts.js';
+import {Service, Services} from './services.js';
 import * as swarm from './swarm.js';
+import {Tree} from './tree.js';
+import * as troubles from './troubles.js';
+import {html, useLayoutEffect, useRef, useState, useTopic} from './view.js';
 
-const PANELS = [members, patterns, services, groups, writes, keys, votes, events];
 /** A page that has been hidden for this long stops its watches. */
 const HIDDEN_MILLIS = 5_000;
 
-const login = document.getElementById('login');
-const token = document.getElementById('token');
-const rejected = document.getElementById('rejected');
+const SECTIONS = {'': 'Overview', tree: 'Tree', agents: 'Agents', services: 'Services', keys: 'Keys', ledger: 'Ledger',
+  decisions: 'Decisions', events: 'Events'};
 
-function build() {
-  const container = document.getElementById('panels');
-  for (const {title, id, fill} of PANELS) {
-    const body = make('div');
-    const section = make('section', {id, 'aria-labelledby': id + '-title', hidden: true},
-      make('h2', {id: id + '-title'}, title), body);
-    container.append(section);
-    // A panel stays hidden until it has content.
-    fill(body, shown => section.hidden = !shown);
-  }
+/** By the first part of an address: the view, the view if the address has a subject, and the section if it differs. */
+const VIEWS = new Map(Object.entries({
+  '': {view: Overview},
+  tree: {view: Tree},
+  agents: {view: Members, ofSubject: Member},
+  services: {view: Services, ofSubject: Service},
+  keys: {view: Keys},
+  key: {view: Keys, ofSubject: Entry, section: 'keys'},
+  'new-key': {view: NewEntry, section: 'keys'},
+  ledger: {view: Ledger},
+  'ledger-keys': {view: LedgerKeys, section: 'ledger'},
+  'ledger-key': {view: LedgerKeys, ofSubject: LedgerKey, section: 'ledger'},
+  decisions: {view: Decisions, ofSubject: Decision},
+  events: {view: Events},
+}));
+
+function Unknown() {
+  return html`<${Disabled} title="Not found">The page has no view at this address. Go to the <a href="#/">overview</a>.<//>`;
 }
 
-async function connect() {
-  try {
-    const version = await fetchJson('version');
-    login.hidden = true;
-    headline.showAgent(version);
-    swarm.start();
-  } catch (error) {
-    headline.fail(error);
-    if (error.status === 401) {
-      rejected.textContent = token.value ? error.message : '';
-      login.hidden = false;
-      token.focus();
-    } else {
-      setTimeout(connect, 2_000);
-    }
+function Login() {
+  const token = useRef();
+  const [tried, setTried] = useState(false);
+  useLayoutEffect(() => token.current.focus(), []);
+
+  async function submit(event) {
+    event.preventDefault();
+    useToken(token.current.value.trim());
+    await swarm.connect();
+    setTried(true);
   }
+
+  return html`<${Heading} title="Sign in"/><${Card} id="login"><form onSubmit=${submit}>
+    <label for="token">This agent requires a token. The page forgets it when you close or reload it.</label>
+    <div class="row"><input id="token" ref=${token} type="password" autocomplete="off" required/><button class="primary">Sign in</button></div>
+    <p class="bad" role="alert">${tried && swarm.failure?.message}</p>
+  </form><//>`;
 }
 
-login.addEventListener('submit', event => {
-  event.preventDefault();
-  useToken(token.value.trim());
-  connect();
-});
+function Menu({section}) {
+  const count = troubles.status.problems.length;
+  return html`<aside>
+    <a class="brand" href="#/">Murmur</a>
+    ${swarm.self && html`<a id="status" href="#/" class=${'badge ' + (count > 0 ? 'bad' : 'good')}>${count > 0 ? plural(count, 'problem') : 'No problems'}</a>`}
+    <nav aria-label="Views">${Object.entries(SECTIONS).map(([name, label]) => html`
+      <a href=${href(name)} aria-current=${name === section ? 'page' : undefined}>${label}</a>`)}</nav>
+    ${swarm.version && html`<p>As seen by <a href=${href('agents', swarm.version.agent)}>${swarm.version.name}</a>
+      <span>${swarm.version.address}</span><span>Version ${swarm.version.version}</span></p>`}
+  </aside>`;
+}
+
+function Page() {
+  useTopic('status');
+  const main = useRef();
+  const [address, setAddress] = useState(current);
+  const place = address.view + '/' + address.subject;
+  useLayoutEffect(() => addEventListener('hashchange', () => setAddress(current())), []);
+  // As after loading a document, the keyboard continues at the start of a new view.
+  useLayoutEffect(() => () => {
+    main.current.focus({preventScroll: true});
+    scrollTo(0, 0);
+  }, [place]);
+
+  const {view = Unknown, ofSubject = view, section = address.view} = VIEWS.get(address.view) ?? {};
+  const content = swarm.failure?.status === 401 ? html`<${Login}/>`
+    : swarm.self === null ? html`<${Heading} title=${troubles.status.bad || 'Connecting to the agent'}/><${Problems}/>`
+      : [swarm.failure && view !== Overview && html`<${Problems}/>`,
+        html`<div key=${place} class=${swarm.failure ? 'view stale' : 'view'}><${address.subject ? ofSubject : view} ...${address}/></div>`];
+  return html`
+    <button class="skip" onClick=${() => main.current.focus()}>Skip to the content</button>
+    <${Menu} section=${section}/>
+    <main ref=${main} tabindex="-1">${content}</main>`;
+}
 
 let hiddenTimer;
-document.addEventListener('visibilitychange', () => {
+function followVisibility() {
   clearTimeout(hiddenTimer);
   if (document.hidden) {
-    hiddenTimer = setTimeout(swarm.stop, HIDDEN_MILLIS);
-  } else if (login.hidden) {
-    swarm.start();
+    hiddenTimer = setTimeout(() => swarm.setWatching(false), HIDDEN_MILLIS);
+  } else {
+    swarm.setWatching(true);
   }
-});
+}
 
-swarm.on('state', error => {
-  if (error?.status === 401) {
-    connect();
-  }
-});
-headline.start();
-build();
-connect();
+document.addEventListener('visibilitychange', followVisibility);
+swarm.on('watching', () => swarm.watching && document.hidden && followVisibility()); // opened in a background tab
+render(html`<${Page}/>`, document.getElementById('page'));
+swarm.connect();

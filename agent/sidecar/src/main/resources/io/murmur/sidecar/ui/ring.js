@@ -1,8 +1,10 @@
 // Draws the members as a ring, and each write that arrives as a line from the agent that wrote it.
 import {places} from './places.js';
-import {shorten} from './elements.js';
+import {shorten} from './format.js';
 
 const NAMES_MAX = 24;
+/** Up to this many members get a small ring, which leaves room for more on a phone's first screen. */
+const FEW = 8;
 const SPACING_MAX = 34;
 const FLIGHT_MILLIS = 700;
 /** The length of a moving line, as a fraction of its path. */
@@ -25,15 +27,22 @@ export class Ring {
   #leader = null;
   #drawn = 0;
   #due = false;
+  #closed = new AbortController();
+  #resizes = new ResizeObserver(() => this.#fit());
   #size = {width: 0, height: 0, scale: 1};
 
   /** Takes two stacked canvases: one for the dots, and one above it for the lines. */
   constructor(dots, lines) {
     this.#dots = dots;
     this.#lines = lines;
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#paint());
-    new ResizeObserver(() => this.#fit()).observe(dots.parentElement);
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#paint(), {signal: this.#closed.signal});
+    this.#resizes.observe(dots.parentElement);
     this.#fit();
+  }
+
+  close() {
+    this.#closed.abort();
+    this.#resizes.disconnect();
   }
 
   /** Shows the members, which must be in ring order. */
@@ -95,7 +104,7 @@ export class Ring {
 
   #fit() {
     const width = this.#dots.parentElement.clientWidth;
-    const height = Math.min(width, this.#isNamed() ? 340 : 460);
+    const height = Math.min(width, this.#members.length <= FEW ? 220 : this.#isNamed() ? 340 : 420);
     if (width === 0 || (width === this.#size.width && height === this.#size.height)) {
       return;
     }
@@ -116,7 +125,7 @@ export class Ring {
     }
     const named = this.#isNamed();
     // Leave a margin for the names around the ring.
-    const radius = named ? Math.min(this.#size.height / 2 - 44, this.#size.width / 2 - 76) : this.#size.height / 2 - 8;
+    const radius = named ? Math.min(this.#size.height / 2 - 40, this.#size.width / 2 - 76) : this.#size.height / 2 - 16;
     const {all, spacing} = places(this.#members.length, radius, radius * 0.36, SPACING_MAX);
     this.#spacing = spacing;
     this.#places = new Map(this.#members.map((member, i) => [member.id, all[i]]));

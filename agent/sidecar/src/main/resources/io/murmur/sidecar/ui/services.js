@@ -1,71 +1,65 @@
-// The services of the swarm: their instances, and why any are unhealthy.
-import {fetchJson} from './agent.js';
-import {command, make, number, refill, table} from './elements.js';
-import * as headline from './headline.js';
-import * as swarm from './swarm.js';
+// The services of the swarm, and the instances of one with the reasons why any are unhealthy.
+import {href} from './address.js';
+import {withQuery} from './agent.js';
+import {Command} from './command.js';
+import {number, plural} from './format.js';
+import {AgentLink, Badge, Card, Heading, Loaded, mono, Pager, Search, Table, tagList} from './parts.js';
+import * as troubles from './troubles.js';
+import {html, useJson, useTopic, useWatch} from './view.js';
 
-export const id = 'services';
-export const title = 'Services';
+const PAGE = 100;
 
-const READ_MILLIS = 500;
-const SHOWN_MAX = 100;
-
-function instanceRow(instance) {
-  return make('tr', {class: instance.healthy ? 'alive' : 'dead'},
-    make('th', {scope: 'row'}, instance.address + ':' + instance.port),
-    make('td', {}, instance.healthy ? 'healthy' : 'unhealthy'),
-    make('td', {}, instance.agentName || instance.agent), make('td', {}, instance.zone),
-    make('td', {class: 'value'}, instance.reason ?? ''));
+function health({healthy, instances}) {
+  return healthy === instances ? 'healthy' : healthy > 0 ? 'degraded' : 'unhealthy';
 }
 
-/** Renders a collapsible service. Its instances are fetched when it is expanded. */
-function describe({name, healthy, instances}, open) {
-  const rows = make('tbody');
-  const read = async event => {
-    if (event.target.open) {
-      try {
-        const found = await fetchJson('services/' + encodeURIComponent(name) + '?health=any');
-        rows.replaceChildren(...found.instances.map(instanceRow));
-      } catch (error) {
-        rows.replaceChildren(make('tr', {}, make('td', {}, error.message)));
-      }
-    }
-  };
-  return make('details', {'data-name': name, class: healthy === 0 ? 'headless' : '', open, toggle: read},
-    make('summary', {}, name + ': ' + number(healthy) + ' of ' + number(instances) + ' healthy'),
-    table('instances of ' + name, ['address', 'health', 'agent', 'zone', 'reason'], rows),
-    command('service', 'find', name, '--all'));
+export function ServiceTable({services, empty}) {
+  return html`<${Table} rows=${services} rowKey=${service => service.name} empty=${empty} columns=${{
+    Service: ({name}) => html`<a href=${href('services', name)}>${name}</a>`,
+    Health: service => html`<${Badge} text=${health(service)}/>`,
+    Instances: ({healthy, instances}) => number(healthy) + ' of ' + number(instances) + ' healthy',
+  }}/>`;
 }
 
-export function fill(container, shown) {
-  const list = make('div');
-  container.append(list, command('service', 'list'));
-  let waiting = false;
+export function Services({query}) {
+  useTopic('services');
+  const wanted = (query.q ?? '').trim().toLowerCase();
+  return html`<${Heading} title="Services"/><${Card} id="services">
+    <${Search} label="Find by name" query=${query}/>
+    <${Loaded} from=${troubles.services}>${({services, next}) => {
+      const found = services.filter(({name}) => name.includes(wanted))
+        .sort((one, other) => one.healthy / one.instances - other.healthy / other.instances);
+      return html`
+        <${ServiceTable} services=${found.slice(0, PAGE)} empty=${wanted ? 'No service matches.' : 'No service is registered.'}/>
+        ${found.length > PAGE && html`<p class="faint">${number(found.length - PAGE)} more: type to filter.</p>`}
+        ${next && html`<p class="notice">The swarm has more services than the ${number(services.length)} that the page has loaded.</p>`}`;
+    }}<//>
+    <${Command} words=${['service', 'list']}/>
+  <//>`;
+}
 
-  async function read() {
-    waiting = false;
-    try {
-      const {services} = await fetchJson('services');
-      const open = new Set([...list.querySelectorAll('details[open]')].map(one => one.dataset.name));
-      const order = services.sort((one, other) => (one.healthy > 0) - (other.healthy > 0));
-      refill(list, order.slice(0, SHOWN_MAX).map(service => describe(service, open.has(service.name))));
-      headline.warn('services', services.filter(service => service.healthy === 0).slice(0, 3).map(({name}) => ({
-        title: name + ' has no healthy instance', reason: '', remedy: 'See the reasons with:', commands: [['service', 'find', name, '--all']]})));
-      shown(services.length > 0);
-    } catch {
-      shown(false);
-    }
-  }
-
-  function soon() {
-    if (!waiting) {
-      waiting = true;
-      setTimeout(read, READ_MILLIS);
-    }
-  }
-
-  // A service is an entry of its agent, and disappears with that agent.
-  swarm.on('entry', ({entry}) => /^murmur\/(service\/|absent)/.test(entry.name ?? '') && soon());
-  swarm.on('members', soon);
-  swarm.on('beat', soon); // in a tree, the page's watch does not see services
+export function Service({subject: name, query}) {
+  useTopic('services');
+  const path = 'services/' + encodeURIComponent(name);
+  const page = useJson(withQuery(path, {health: 'any', limit: PAGE, after: query.after}));
+  useWatch(path + '/watch?health=any', page.reload);
+  const totals = troubles.services.data?.services.find(service => service.name === name);
+  return html`
+    <${Heading} title=${name} trail=${[['Services', href('services')]]}>${totals && html`<${Badge} text=${health(totals)}/>`}<//>
+    <${Card} id="instances" title="Instances"
+        aside=${totals && html`<span class="faint">${number(totals.healthy)} of ${plural(totals.instances, 'instance')} healthy</span>`}>
+      <${Loaded} from=${page}>${({instances, next}) => html`
+        <${Table} rows=${[...instances].sort((one, other) => one.healthy - other.healthy)} rowKey=${({agent, id}) => agent + id}
+            empty="No live agent has an instance of this service." columns=${{
+          Instance: ({id, address, port}) => [mono((address.includes(':') ? `[${address}]` : address) + ':' + port),
+            id !== name && html` <span class="faint">${id}</span>`],
+          Health: ({healthy, reason}) => html`<${Badge} text=${healthy ? 'healthy' : 'unhealthy'}/> ${reason}`,
+          Agent: ({agent, agentName}) => html`<${AgentLink} id=${agent} name=${agentName}/>`,
+          Zone: ({zone}) => zone,
+          Check: ({check}) => check,
+          Tags: ({tags}) => tagList(tags),
+        }}/>
+        <${Pager} query=${query} next=${next}/>`}<//>
+      <${Command} words=${['service', 'find']} operands=${[name]} options=${['--all']}/>
+    <//>`;
 }

@@ -1,58 +1,102 @@
-// The agent's view of the swarm: the members of its group, an overview of the others, and a feed of changes.
-import {fetchJson, Watch} from './agent.js';
+// The state that all views share: the agent, the members of its group, an overview of the others, and a feed of changes.
+import {ApiError, fetchJson, Watch} from './agent.js';
 
-const listeners = {members: [], overview: [], entry: [], state: [], watching: [], beat: []};
-
+/** Health has no watch, so the page polls it about as often as a probe would. */
+const BEAT_MILLIS = 5_000;
 /** The agent forgets members that left long ago. The page catches up by reloading after this many new members. */
 const NEW_MEMBERS_MAX = 1_000;
 /** The minimum delay before reloading the members. A large swarm waits a millisecond per member. */
 const READ_MILLIS = 500;
 /** The watch does not report tags, which have scope "group". Up to this many members are reloaded on each beat. */
 const MEMBERS_A_BEAT = 200;
-/** The minimum delay between two requests for the names of other groups' members. */
-const NAMES_MILLIS = 60_000;
+
+const topics = new EventTarget();
+const collator = new Intl.Collator('en', {numeric: true});
 
 export const members = new Map();
+/** The responding agent as a member; null until the members are loaded. */
 export let self = null;
-/** Incremented when the sort order may have changed: a member was added, renamed or moved to another zone. */
-export let order = 0;
 /** Whether the swarm is a tree, so that the members are those of this agent's group. */
 export let inTree = false;
-/** The response of /v1/swarm in a tree; otherwise null. */
+/** The id of the leader of this agent's group, or null. */
+export let leader = null;
+/** The responses of /v1/version, /v1/health/ready and, in a tree, /v1/swarm; each null until it is loaded. */
+export let version = null;
+export let health = null;
 export let overview = null;
+/** The error of the last request if the agent did not respond or requires a token; otherwise null. */
+export let failure = null;
+/** The error with which the agent refused the watch, or null. */
+export let refusal = null;
+export let respondedMillis = 0;
+export let watching = false;
+
+/** The ids of the members in ring order; null after a member was added, renamed or moved to another zone. */
+let order = null;
 let read = 0;
 let beats = 0;
 let lastList = '';
-let otherNames = new Map();
-let namesReadAt = -Infinity;
 
 /**
- * Subscribes to a topic. "members": some members changed. "overview": it was reloaded.
- * "entry": an entry was written or received. "state": null if the agent
- * responds, otherwise the error. "watching": the page started or stopped its watches. "beat": fires every few seconds while the
- * agent responds, for panels that must poll.
+ * Subscribes to a topic, and returns a function that unsubscribes.
+ *
+ * "members": some members or their leader changed. "entry": an entry was written or received. "state": the agent's
+ * health, the overview or the connection changed. "watching": the page started or stopped its watches. "beat": fires
+ * every few seconds while the agent responds, for views that must poll. Other modules add topics of their own.
  */
-export function on(name, listener) {
-  listeners[name].push(listener);
+export function on(topic, listener) {
+  const call = event => listener(event.detail);
+  topics.addEventListener(topic, call);
+  return () => topics.removeEventListener(topic, call);
 }
 
-function emit(name, detail) {
-  listeners[name].forEach(listener => listener(detail));
+export function emit(topic, detail) {
+  topics.dispatchEvent(new CustomEvent(topic, {detail}));
+}
+
+/** Returns a function that runs an action soon, and at most once in an interval, which may be a function. */
+export function throttled(action, millis) {
+  let waiting = false;
+  let last = -Infinity;
+  return () => {
+    if (!waiting) {
+      waiting = true;
+      setTimeout(() => {
+        waiting = false;
+        last = performance.now();
+        action();
+      }, Math.max(0, last + (typeof millis === 'function' ? millis() : millis) - performance.now()));
+    }
+  };
+}
+
+export function byZoneAndName(one, other) {
+  return collator.compare(one.zone, other.zone) || collator.compare(one.name, other.name) || (one.id < other.id ? -1 : 1);
+}
+
+/** Returns the members by zone and name. */
+export function sorted() {
+  order ??= [...members.values()].sort(byZoneAndName).map(member => member.id);
+  return order.map(id => members.get(id));
 }
 
 function update(member) {
   const before = members.get(member.id);
   if (before?.name !== member.name || before?.zone !== member.zone) {
-    order++;
+    order = null;
   }
-  member.tags ??= before?.tags; // member changes do not include tags
-  members.set(member.id, member);
+  members.set(member.id, {tags: before?.tags, group: before?.group, ...member}); // a change has neither field
   if (member.self) {
-    self = member;
+    self = members.get(member.id);
   }
 }
 
-async function readAll() {
+function report(error) {
+  failure = error;
+  emit('state');
+}
+
+async function readMembers() {
   try {
     const document = await fetchJson('members?group=true');
     const list = JSON.stringify(document.members);
@@ -60,90 +104,116 @@ async function readAll() {
     if (list !== lastList) {
       lastList = list;
       members.clear();
-      order++;
       document.members.forEach(update);
       read = members.size;
       emit('members');
+      emit('names');
     }
-    if (inTree && namesReadAt === -Infinity) { // the first load
-      readNames();
+    if (inTree && watching) {
+      leaderWatch.start();
+    }
+    if (overview === null) {
       readOverview();
     }
-    emit('state', null);
+    report(null);
   } catch (error) {
-    emit('state', error);
+    report(error);
   }
 }
+
+const readMembersSoon = throttled(readMembers, () => Math.max(READ_MILLIS, members.size));
+
+let readingOverview = false;
 
 /** The agent reuses a recent answer, so polling does not ask every group each time. */
 async function readOverview() {
-  if (inTree) {
+  if (inTree && !readingOverview) {
+    readingOverview = true;
     overview = await fetchJson('swarm').catch(() => null);
-    emit('overview');
-  }
-}
-
-let waiting = false;
-
-/** Schedules a reload of the members, for changes that the watch does not report. */
-export function readSoon() {
-  if (!waiting) {
-    waiting = true;
-    setTimeout(() => {
-      waiting = false;
-      readAll();
-    }, Math.max(READ_MILLIS, members.size));
+    readingOverview = false;
+    emit('state');
   }
 }
 
 const watch = new Watch('watch?of=all&internal=show', (name, change) => {
-  if (name === 'change') {
-    if (change.member) {
-      lastList = '';
-      update(change.member);
-      if (members.size > read + NEW_MEMBERS_MAX) {
-        read = members.size;
-        readAll();
-      }
-      emit('members');
-    } else {
-      emit('entry', change);
+  if (name !== 'change') {
+    refusal = null;
+    readMembers();
+  } else if (change.member) {
+    lastList = '';
+    update(change.member);
+    if (members.size > read + NEW_MEMBERS_MAX) {
+      read = members.size;
+      readMembers();
     }
+    emit('members');
   } else {
-    readAll();
+    emit('entry', change);
   }
-}, error => emit('state', error));
-
-export function start() {
-  watch.start();
-  emit('watching', true);
-}
-
-export function beat() {
-  if (members.size > 0 && ++beats * MEMBERS_A_BEAT >= members.size) {
-    beats = 0;
-    readSoon();
+}, error => {
+  if (error instanceof ApiError && error.status !== 401) {
+    refusal = error;
+    readMembersSoon();
+  } else {
+    report(error);
   }
-  readOverview();
-  emit('beat');
+}, true);
+
+const leaderWatch = new Watch('leader/watch', (_, state) => {
+  leader = state.leader?.id ?? null;
+  emit('members');
+  readMembersSoon(); // the watch does not report members that a split moved to another group
+}, () => {});
+
+async function readHealth() {
+  health = await fetchJson('health/ready');
+  respondedMillis = Date.now();
+  emit('state');
 }
 
-export function stop() {
-  watch.stop();
-  emit('watching', false);
-}
-
-async function readNames() {
-  namesReadAt = performance.now();
-  const page = await fetchJson('members').catch(() => ({members: []}));
-  otherNames = new Map(page.members.map(member => [member.id, member.name]));
-}
-
-/** Returns an agent's name, or its id if the name is unknown. A miss loads the first page of the swarm for later calls. */
-export function nameOf(id) {
-  const name = members.get(id)?.name || otherNames.get(id);
-  if (!name && inTree && performance.now() - namesReadAt > NAMES_MILLIS) {
-    readNames();
+async function beat() {
+  if (document.hidden || failure?.status === 401) {
+    return;
   }
-  return name || id;
+  try {
+    await readHealth();
+    if (version === null) {
+      await connect();
+      return;
+    }
+    if (failure !== null || ++beats * MEMBERS_A_BEAT >= members.size) {
+      beats = 0;
+      readMembersSoon();
+    }
+    readOverview();
+    emit('beat');
+  } catch (error) {
+    report(error);
+  }
 }
+
+/** Starts the watches if the agent accepts the token, or needs none. */
+export async function connect() {
+  try {
+    [version] = await Promise.all([fetchJson('version'), readHealth()]);
+    setWatching(true);
+    report(null);
+    emit('beat');
+  } catch (error) {
+    report(error);
+  }
+}
+
+export function setWatching(on) {
+  watching = on && version !== null;
+  if (watching) {
+    watch.start();
+  } else {
+    watch.stop();
+    leaderWatch.stop();
+  }
+  emit('watching');
+}
+
+setInterval(beat, BEAT_MILLIS);
+document.addEventListener('visibilitychange', beat);

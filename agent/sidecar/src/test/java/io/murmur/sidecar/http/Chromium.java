@@ -175,6 +175,31 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         }
     }
 
+    /** Returns the text of the first element that a selector matches; empty if there is none. */
+    String text(String selector) throws Exception {
+        return evaluate(find(selector) + "?.textContent ?? ''").asText();
+    }
+
+    void awaitText(String selector, String part) throws Exception {
+        await(find(selector) + ".textContent.includes(" + JSON.writeValueAsString(part) + ")");
+    }
+
+    /** Waits for an element, and clicks it. */
+    void click(String selector) throws Exception {
+        await("(" + find(selector) + ".click(), true)");
+    }
+
+    private static String find(String selector) throws IOException {
+        return "document.querySelector(" + JSON.writeValueAsString(selector) + ")";
+    }
+
+    /** Reloads the page, and waits until the old one is gone. */
+    void reload() throws Exception {
+        evaluate("window.old = true");
+        call("Page.reload", Map.of());
+        await("!window.old");
+    }
+
     /** Presses and releases a key. */
     void press(String key) throws Exception {
         int code = key.equals("Tab") ? '\t' : key.equals("Enter") ? '\r' : 0;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class SwarmPageIT {
     private static final String BROWSER = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8\r\n";
-    private static final Pattern LINK = Pattern.compile("(?:href=|src=|from )[\"'](?:\\./)?([a-z]+\\.[a-z]+)[\"']");
+    private static final Pattern LINK = Pattern.compile("(?:href=|src=|from ?)[\"'](?:\\./)?([a-z]+\\.[a-z]+)[\"']");
 
     private final TestSwarm swarm = new TestSwarm();
     private final String token = Tokens.generate(new SecureRandom());
@@ -102,7 +102,9 @@ class SwarmPageIT {
             }
         }
         assertTrue(
-                seen.containsAll(Set.of("page.js", "page.css", "uplot.js", "uplot.css", "ring.js")), seen.toString());
+                seen.containsAll(
+                        Set.of("page.js", "page.css", "uplot.js", "uplot.css", "preact.js", "htm.js", "ring.js")),
+                seen.toString());
     }
 
     @Test

@@ -35,6 +35,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the web page for a swarm of any size. The members are synthetic; the server, documents and watch are the real
@@ -55,19 +57,25 @@ final class SyntheticSwarm implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final List<Member> members = new ArrayList<>();
     private final Deque<Integer> suspects = new ArrayDeque<>();
+    private final @Nullable SyntheticTree tree;
     private final Listener listener;
 
+    /** A flat swarm. */
     SyntheticSwarm(int port, int size) throws Exception {
-        for (int i = 0; i < size; i++) {
-            members.add(new Member(
-                    1 + i * 0x0123_4567_89ABL,
-                    new Address(0, LOOPBACK, 1 + i),
-                    0,
-                    Status.ALIVE,
-                    "agent-" + i,
-                    new Zone("eu-west/" + i % 3)));
-        }
-        RouteTable routes = new RouteTable(routes(), true);
+        this(port, IntStream.range(0, size).mapToObj(SyntheticSwarm::member).toList(), null);
+    }
+
+    /** A tree, as its first agent sees it. */
+    SyntheticSwarm(SyntheticTree tree) throws Exception {
+        this(0, tree.group(0), tree);
+    }
+
+    private SyntheticSwarm(int port, List<Member> group, @Nullable SyntheticTree tree) throws Exception {
+        this.tree = tree;
+        members.addAll(group);
+        List<Route> all = new ArrayList<>(routes());
+        all.addAll(tree == null ? List.of() : tree.routes());
+        RouteTable routes = new RouteTable(all, true);
         listener = new Listener(
                 "port",
                 new HostPort("127.0.0.1", port),
@@ -82,6 +90,16 @@ final class SyntheticSwarm implements AutoCloseable {
                         null));
     }
 
+    private static Member member(int i) {
+        return new Member(
+                1 + i * 0x0123_4567_89ABL,
+                new Address(0, LOOPBACK, 1 + i),
+                0,
+                Status.ALIVE,
+                "agent-" + i,
+                new Zone("eu-west/" + i % 3));
+    }
+
     String address() {
         return "http://127.0.0.1:" + listener.bound().getPort() + "/";
     }
@@ -93,7 +111,14 @@ final class SyntheticSwarm implements AutoCloseable {
     private List<Route> routes() {
         return List.of(
                 Route.get("/v1/version", _ -> ApiResponse.json(200, version())),
-                Route.get("/v1/members", _ -> ApiResponse.json(200, members())).parameters(GatherParameters.GROUP),
+                Route.get(
+                                "/v1/members",
+                                request -> ApiResponse.json(
+                                        200,
+                                        tree == null || request.sent(GatherParameters.GROUP) != null
+                                                ? members()
+                                                : tree.members(request)))
+                        .parameters(SyntheticTree.memberParameters()),
                 Route.get("/v1/health/ready", _ -> ApiResponse.json(200, health())),
                 Route.get("/v1/entries", _ -> ApiResponse.json(200, new EntriesDocument(List.of(), null)))
                         .parameters(Parameter.LIMIT, Parameter.PREFIX),
@@ -130,7 +155,7 @@ final class SyntheticSwarm implements AutoCloseable {
                 members.size(),
                 members.size(),
                 null,
-                CoverageDocument.ofRoster(members.size(), false));
+                CoverageDocument.ofRoster(members.size(), tree != null));
     }
 
     private HealthDocument health() {
