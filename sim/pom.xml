@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.murmur</groupId>
+      <artifactId>murmur-program</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.murmur</groupId>
       <artifactId>murmur-config</artifactId>
     </dependency>
     <dependency>

@@ -365,6 +365,25 @@
 
   // --- replay -------------------------------------------------------------------------------------------------------
 
+  function program() {
+    const own = chosen.program;
+    if (!own) {
+      return;
+    }
+    const figure = value => value === undefined ? ''
+      : Math.abs(value) >= 1000 ? number(value) : value.toLocaleString('en-US', {maximumSignificantDigits: 4});
+    const ending = {idle: ', until it was idle', limit: ' and was still active', failed: ', until it failed'}[own.end];
+    const rows = Object.entries(own.figures)
+      .map(([name, of]) => [name, ...[of.sum, of.count, of.mean, of.min, of.p50, of.p99, of.max].map(figure)]);
+    section('Program',
+      make('p', {}, own.class + ' ran for ' + fine(own.seconds) + ' s' + (ending || '')
+        + (runs.length > 1 ? ', with seed ' + chosen.seed : '') + '.'
+        + (own.truncated ? ' It has more figures than are kept.' : '')
+        + (own.overflows ? ' ' + number(own.overflows) + ' events and results were dropped from full queues.' : '')),
+      rows.length === 0 ? make('p', {class: 'faint'}, 'It recorded no figures.')
+        : table(['.figure', 'sum', 'samples', 'mean', 'min', 'median', '99 %', 'max'], rows));
+  }
+
   function flat(prefix, value) {
     return value !== null && typeof value === 'object' && Object.keys(value).length > 0
       ? Object.entries(value).flatMap(([key, inner]) => flat(prefix ? prefix + '.' + key : key, inner))
@@ -382,6 +401,7 @@
   }
 
   heading();
+  program();
   spreading();
   everyRun();
   traffic();

@@ -7,6 +7,7 @@ import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.scenario.Scenario;
+import io.murmur.sim.signal.RunIdentity;
 import io.murmur.sim.signal.SpanRecorder;
 import io.murmur.sim.signal.SpanSelection;
 import io.murmur.sim.signal.SwarmSignals;
@@ -100,10 +101,10 @@ final class ReplayCommand implements Callable<Integer> {
         Options options = swarm.options(swarm.seed(chosen));
         Window window = window(chosen);
         SpanRecorder recorder = new SpanRecorder(SPANS_MAX);
-        try (SwarmSignals signals = new SwarmSignals(
-                swarm.identity(chosen, options), SpanSelection.of(window), swarm.receiver(), recorder)) {
+        RunIdentity identity = swarm.identity(chosen, options);
+        try (SwarmSignals signals = new SwarmSignals(identity, SpanSelection.of(window), swarm.receiver(), recorder)) {
             Result result = swarm.play(chosen, options, signals, RunObserver.NONE);
-            return show(result, chosen.places(), window, recorder);
+            return show(result, identity, window, recorder);
         }
     }
 
@@ -115,15 +116,16 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private int show(Result result, int places, Window window, SpanRecorder recorder) {
+    private int show(Result result, RunIdentity identity, Window window, SpanRecorder recorder) {
         if (swarm.otlp == null) {
-            new TraceTree(out(), window, result.options().seed(), places).print(recorder.spans());
+            new TraceTree(out(), window, identity.ids(), result.places()).print(recorder.spans());
         }
         new TracingTable(out()).print(result.tracing(), result.swarmSeconds());
         if (result.tracing().spansDropped() > 0) {
             String hint = swarm.otlp == null ? "select fewer agents or rounds" : "the receiver rejected them";
             out().printf("%,d spans are not shown: %s%n", result.tracing().spansDropped(), hint);
         }
+        result.violations().forEach(violation -> out().println("VIOLATED: " + violation));
         String actual = HexFormat.of().toHexDigits(result.runHash());
         boolean same = hash == null || hash.equals(actual);
         if (hash == null) {

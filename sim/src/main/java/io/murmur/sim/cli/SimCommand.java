@@ -2,6 +2,7 @@ package io.murmur.sim.cli;
 
 import io.murmur.config.text.ControlCharacters;
 import io.murmur.sim.engine.EventSink;
+import io.murmur.sim.program.ProgramHungException;
 import io.murmur.sim.report.RunRequest;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Result;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every invariant and expectation held",
-            "1:an invariant or expectation was violated",
+            "1:an invariant or expectation was violated, or the program failed",
             "2:invalid command or scenario",
             "4:standard output cannot be written"
         })
@@ -142,6 +143,9 @@ public final class SimCommand implements Callable<Integer> {
         }
         Scenario restored = snapshots.scenario(swarm, err());
         Scenario chosen = restored == null ? swarm.scenario(agents) : restored;
+        if (chosen.program().isSet() && snapshots.save != null) {
+            throw swarm.usageError("--save cannot be combined with a program: its objects cannot be saved");
+        }
         if (chosen.latencyIsUnused()) {
             err().println("murmur sim: network.latency has no effect with timing lockstep; use --timing network");
         }
@@ -229,7 +233,13 @@ public final class SimCommand implements Callable<Integer> {
         try (RecordingOptions recorded = records) {
             open(recorded, request);
             for (int run = 0; run < runs; run++) {
-                report.add(play(chosen, swarm.options(swarm.seed(chosen) + run)));
+                long seed = swarm.seed(chosen) + run;
+                try {
+                    report.add(play(chosen, swarm.options(seed)));
+                } catch (ProgramHungException hung) {
+                    report.finish();
+                    throw hung.withReplay(request.command(seed));
+                }
             }
             boolean passed = report.finish();
             Result failed = report.failed();
@@ -297,6 +307,9 @@ public final class SimCommand implements Callable<Integer> {
 
     /** Returns a requested feature that the abstract model does not support, or null. */
     private @Nullable String unsupported(Scenario chosen) {
+        if (chosen.program().isSet()) {
+            return "a program";
+        }
         if (tracing != null || swarm.otlp != null) {
             return "tracing";
         }

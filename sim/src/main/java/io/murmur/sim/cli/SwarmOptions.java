@@ -1,8 +1,11 @@
 package io.murmur.sim.cli;
 
+import io.murmur.config.text.ControlCharacters;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.liar.Behaviour;
+import io.murmur.sim.program.SwarmPrograms;
 import io.murmur.sim.report.ProgressBar;
 import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Options;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -132,6 +136,9 @@ final class SwarmOptions {
     @Nullable
     Boolean pairKeys;
 
+    @Mixin
+    ProgramOptions program = new ProgramOptions();
+
     @Option(names = "--seed", paramLabel = "S", description = "Random seed. Default 1, or the scenario's.")
     @Nullable
     Long seed;
@@ -210,8 +217,19 @@ final class SwarmOptions {
         return Objects.requireNonNull(spec, "not called by picocli");
     }
 
-    /** Returns the scenario that the options describe. */
+    /** Returns the scenario that the options describe, after checking that its program can run. */
     Scenario scenario(@Nullable Integer agents) {
+        Scenario base = withoutProgramOptions(agents);
+        try {
+            Scenario chosen = program.applyTo(base);
+            var _ = chosen.loadProgram();
+            return chosen;
+        } catch (IllegalArgumentException e) {
+            throw usageError(ControlCharacters.escape(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private Scenario withoutProgramOptions(@Nullable Integer agents) {
         try {
             return scenario == null ? update(agents) : adapted(ScenarioReader.read(scenario, overrides()), agents);
         } catch (ScenarioException e) {
@@ -291,6 +309,7 @@ final class SwarmOptions {
         putIfSet(given, "behaviour", behaviour);
         putIfSet(given, "pair-keys", pairKeys);
         putIfSet(given, "until", end);
+        program.addTo(given);
         return given;
     }
 
@@ -310,6 +329,7 @@ final class SwarmOptions {
                 behaviour == null ? read(earlier, "behaviour", word -> Behaviour.valueOf(constant(word))) : behaviour;
         pairKeys = pairKeys == null ? read(earlier, "pair-keys", SwarmOptions::flag) : pairKeys;
         end = end == null ? read(earlier, "until", word -> Options.End.valueOf(constant(word))) : end;
+        program.adopt(earlier);
     }
 
     private static <T> @Nullable T read(Map<String, String> earlier, String option, Function<String, T> parser) {
@@ -328,7 +348,7 @@ final class SwarmOptions {
         return word.toUpperCase(Locale.ROOT);
     }
 
-    private static void putIfSet(Map<String, String> given, String option, @Nullable Object value) {
+    static void putIfSet(Map<String, String> given, String option, @Nullable Object value) {
         if (value != null) {
             given.put(option, value instanceof Enum<?> kind ? word(kind) : value.toString());
         }
@@ -361,7 +381,13 @@ final class SwarmOptions {
     /** Returns the identity of the run in telemetry. */
     RunIdentity identity(Scenario chosen, Options options) {
         int size = options.shardSize(chosen.places(), chosen.timing());
-        return new RunIdentity(chosen.name(), options.seed(), (chosen.places() + size - 1) / size);
+        SwarmPrograms programs = chosen.loadProgram();
+        boolean voting = programs != null && programs.voters() != null;
+        return new RunIdentity(
+                chosen.name(),
+                options.seed(),
+                (chosen.places() + size - 1) / size,
+                Population.ids(options.seed(), chosen.places(), voting));
     }
 
     /** Returns the OTLP export settings, or null without {@code --otlp}. */

@@ -19,21 +19,21 @@ import java.util.Arrays;
  * Signatures that cost one hash. They are trivially forgeable, but simulated voters, even Byzantine ones, sign only
  * with their own keys.
  */
-final class IdealSignatures {
+public final class IdealSignatures {
 
     private final Hasher hasher;
 
-    IdealSignatures(Hasher hasher) {
+    public IdealSignatures(Hasher hasher) {
         this.hasher = hasher;
     }
 
     /** Returns a voter's public key. Keys sort by voter index. */
-    static Bytes key(int voter) {
+    public static Bytes key(int voter) {
         return Bytes.of(ByteBuffer.allocate(EpochVoter.KEY_BYTES).putInt(voter).array());
     }
 
     /** Returns an agent's signer. */
-    VoteSigner of(int agent) {
+    public VoteSigner of(int agent) {
         Bytes key = key(agent);
         return new VoteSigner() {
             @Override
@@ -102,7 +102,7 @@ final class IdealSignatures {
         return Bytes.of(signature);
     }
 
-    boolean verify(Bytes key, Hash subject, Bytes signature) {
+    public boolean verify(Bytes key, Hash subject, Bytes signature) {
         return sign(key, subject).equals(signature);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import com.github.benmanes.caffeine.cache.Interner;
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.group.ElectionStore;
@@ -7,8 +8,10 @@ import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
@@ -23,6 +26,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.facts.FactEntries;
 import io.murmur.sim.facts.FactEntries.Fact;
+import io.murmur.sim.program.Voters;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -43,6 +47,11 @@ final class AgentFactory {
     private final Population population;
     private final IdealSigner seals;
     private final State empty;
+    /** Null unless the agents vote. */
+    private final @Nullable Voters voters;
+    /** The state of a new agent: empty, or with the founding epoch. */
+    private final State initial;
+
     private final ValueInterner interner = new WeakInterner();
     /** The election stores of restarted agents, by agent index. */
     private final Map<Integer, InMemoryElectionStore> restartedStores = new HashMap<>();
@@ -51,11 +60,31 @@ final class AgentFactory {
     /** The election store of agents that have never restarted, by shard. */
     private final Map<Integer, ElectionStore> stores = new HashMap<>();
 
+    /** Interns equal values for as long as an agent references them. */
+    private static final class WeakInterner implements ValueInterner {
+        private final Interner<Object> values = Interner.newWeakInterner();
+
+        @Override
+        @SuppressWarnings("unchecked") // the interner returns an object equal to its argument
+        public <T> T intern(T value) {
+            return (T) values.intern(value);
+        }
+    }
+
     AgentFactory(Plan plan, Population population, IdealSigner seals) {
         this.plan = plan;
         this.population = population;
         this.seals = seals;
         this.empty = State.empty(plan.settings().limits());
+        this.voters = plan.voters();
+        this.initial = voters == null
+                ? empty
+                : empty.apply(List.of(sealed(voters.founding(plan.seed(), FACTS_VERSION))))
+                        .without(List.of());
+    }
+
+    private Entry sealed(Entry entry) {
+        return entry.sealed(seals.seal(entry.owner(), entry.contentHash()));
     }
 
     ValueInterner interner() {
@@ -151,13 +180,13 @@ final class AgentFactory {
     void populate(Shard shard, @Nullable FormedTree formed, Roster all, long nowNanos) {
         boolean elected = plan.start() == Plan.Start.ELECTED;
         Roster last = null;
-        State state = empty;
+        State state = initial;
         for (int local = 0; local < shard.count() && shard.first() + local < plan.agents(); local++) {
             int index = shard.first() + local;
             Roster roster = formed == null ? all : formed.roster(index);
             state = elected && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
             last = roster;
-            Extension.Factory extension = formed == null ? flat() : formed.of(index, store(shard));
+            Extension.Factory extension = formed == null ? flat(index) : formed.of(index, store(shard), voters);
             long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
             shard.install(local, agent(shard, index, 0, version, roster, state, extension));
             shard.execute(local, nowNanos, agent -> {
@@ -167,6 +196,7 @@ final class AgentFactory {
                 } else {
                     agent.start(nowNanos, SeedList.of(List.of()));
                 }
+                shard.startProgram();
             });
         }
     }
@@ -178,12 +208,11 @@ final class AgentFactory {
             long version = FACTS_VERSION;
             for (Fact fact : FactEntries.initial(plan.facts(), plan.seed(), Population.indexOf(member.address()))) {
                 Origin origin = new Origin(version--, member.id(), Scope.GROUP);
-                Entry entry =
-                        Entry.put(origin, fact.key(member.id()), fact.value().toArray(), hasher);
-                entries.add(entry.sealed(seals.seal(member.id(), entry.contentHash())));
+                entries.add(sealed(
+                        Entry.put(origin, fact.key(member.id()), fact.value().toArray(), hasher)));
             }
         });
-        return entries.isEmpty() ? empty : empty.apply(entries).without(List.of()); // without their history
+        return entries.isEmpty() ? initial : initial.apply(entries).without(List.of()); // without their history
     }
 
     /**
@@ -195,7 +224,7 @@ final class AgentFactory {
     Agent next(Shard shard, int index, @Nullable Agent before, boolean kept) {
         long incarnation = 0;
         long lastVersion = Version.NEVER;
-        State state = empty;
+        State state = initial;
         ElectionStore store = store(shard);
         if (before != null) {
             Disks.Saved saved = disks.saved(index, before);
@@ -207,7 +236,7 @@ final class AgentFactory {
             }
         }
         Roster alone = Roster.of(List.of(population.member(index, incarnation)));
-        return agent(shard, index, incarnation, lastVersion, alone, state, newcomer(store));
+        return agent(shard, index, incarnation, lastVersion, alone, state, newcomer(index, store));
     }
 
     private Agent agent(
@@ -237,12 +266,20 @@ final class AgentFactory {
     }
 
     /** Returns the extension for an agent that does not know the tree yet. */
-    private Extension.Factory newcomer(ElectionStore store) {
+    private Extension.Factory newcomer(int index, ElectionStore store) {
         HierarchySettings hierarchy = plan.hierarchy();
-        return hierarchy == null ? flat() : local -> new Hierarchy(local, hierarchy, KnownTree.NONE, store, interner);
+        return hierarchy == null
+                ? flat(index)
+                : local -> new Hierarchy(local, hierarchy, KnownTree.NONE, store, interner, decisions(local, index));
     }
 
-    private Extension.Factory flat() {
-        return plan.extended() ? local -> new FlatSwarm(local, FormationSettings.lan(), null) : Extension.Factory.NONE;
+    private Extension.Factory flat(int index) {
+        return plan.extended() || voters != null
+                ? local -> new FlatSwarm(local, FormationSettings.lan(), decisions(local, index))
+                : Extension.Factory.NONE;
+    }
+
+    private @Nullable Decisions decisions(AgentContext local, int index) {
+        return voters == null ? null : voters.decisions(local, index);
     }
 }

@@ -78,7 +78,7 @@ final class Continuous implements Timing {
     private void work(Shard shard) {
         ShardInbox inbox = shard.worker().inbox;
         DueTimers agenda = shard.worker().agenda;
-        boolean hasDatagrams = shard.gather(shards, (int) (step % slots));
+        boolean hasDatagrams = Outbox.gather(shards, (int) (step % slots), shard);
         TimingWheel.Slot due = shard.timers().drain(step);
         if (due == null && !hasDatagrams) {
             return;
@@ -174,6 +174,6 @@ final class Continuous implements Timing {
         long sent = Math.max(from.nowNanos(), nowNanos()) - startNanos;
         long at = sent + Math.clamp(latencyNanos, stepNanos, (slots - 2) * stepNanos);
         int slot = (int) (at / stepNanos % slots);
-        from.post(slot, receiver, (int) (at % stepNanos), datagram.bytes(), datagram.offset(), datagram.length());
+        Outbox.post(from, slot, receiver, (int) (at % stepNanos), datagram);
     }
 }

@@ -16,12 +16,14 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Zone;
+import io.murmur.sim.program.Voters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A tree of groups that is already formed. Consecutive agents share a group, and consecutive groups share a unit. The
@@ -233,12 +235,13 @@ final class FormedTree {
     }
 
     /** Returns an agent's hierarchy extension, backed by {@code store}. */
-    Extension.Factory of(int index, ElectionStore store) {
+    Extension.Factory of(int index, ElectionStore store, @Nullable Voters voters) {
         int group = groupOf(index);
         List<KnownTree> known = views.get(group);
         int rank = rank(index - first(group), group);
         KnownTree view = known.get(Math.min(rank, known.size() - 1));
-        return local -> new Hierarchy(local, settings, view, store, sharing);
+        return local -> new Hierarchy(
+                local, settings, view, store, sharing, voters == null ? null : voters.decisions(local, index));
     }
 
     private int rank(int number, int group) {

@@ -161,7 +161,7 @@ final class Lockstep implements Timing {
     }
 
     private void deliver(Shard shard, int slot) {
-        if (!shard.gather(shards, slot)) {
+        if (!Outbox.gather(shards, slot, shard)) {
             return;
         }
         ShardInbox inbox = shard.worker().inbox;
@@ -219,6 +219,6 @@ final class Lockstep implements Timing {
         } else {
             from.counters().posted++;
         }
-        from.post(slot, receiver, phase, datagram.bytes(), datagram.offset(), datagram.length());
+        Outbox.post(from, slot, receiver, phase, datagram);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,11 +80,26 @@ final class PausedAgents {
         return true;
     }
 
-    /** Resumes an agent and passes on its buffered inputs in arrival order. */
-    void release(int local, Consumer<Waiting> inputs) {
-        Paused agent = paused.remove(local);
-        if (agent != null) {
-            agent.inputs.forEach(inputs);
+    /** Ends an agent's pause, and discards its buffered inputs. */
+    void discard(int local) {
+        paused.remove(local);
+    }
+
+    /** Resumes an agent if it is paused: runs a command, then delivers its buffered inputs in arrival order. */
+    void resume(Shard shard, int local, long now, Consumer<Agent> onResume) {
+        Paused was = paused.remove(local);
+        if (was == null) {
+            return;
+        }
+        shard.execute(local, now, onResume);
+        for (Waiting waiting : was.inputs) {
+            Agent agent = shard.agent(local);
+            if (waiting.datagram() == null) {
+                shard.fire(waiting.timerAgent(), waiting.token(), now);
+            } else if (agent != null && shard.running(local)) {
+                byte[] bytes = waiting.datagram().toArray();
+                shard.receive(agent, local, waiting.sender(), waiting.sentMillis(), bytes, 0, bytes.length, now);
+            }
         }
     }
 }

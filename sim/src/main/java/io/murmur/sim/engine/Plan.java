@@ -5,6 +5,8 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.PairKeys;
+import io.murmur.sim.program.SwarmPrograms;
+import io.murmur.sim.program.Voters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts the facts that are in place if they start elected
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param extended whether flat agents run the extension of a real one, which gossip alone does not need
+ * @param programs the programs that the agents run, or null
  */
 public record Plan(
         int agents,
@@ -37,7 +40,8 @@ public record Plan(
         Start start,
         FactPlan facts,
         int pairsMax,
-        boolean extended) {
+        boolean extended,
+        @Nullable SwarmPrograms programs) {
     /** The default number of agents per shard. Their working set fits in one core's cache. */
     private static final int SHARD_SIZE_DEFAULT = 4_096;
 
@@ -107,7 +111,8 @@ public record Plan(
                 Start.FORMED,
                 FactPlan.NONE,
                 0,
-                false);
+                false,
+                null);
     }
 
     /** Returns a copy in which each agent retains up to {@code max} pair keys. */
@@ -125,7 +130,8 @@ public record Plan(
                 start,
                 facts,
                 max,
-                extended);
+                extended,
+                programs);
     }
 
     /** Returns the pair keys of some consecutive agents, or null if agents use none. */
@@ -134,6 +140,12 @@ public record Plan(
         int groups =
                 hierarchy == null || agents == 0 ? 0 : GroupLayout.of(agents).groups();
         return pairsMax == 0 ? null : new PairKeys(seed, first, count, agents, groups, pairsMax);
+    }
+
+    /** Returns the voter set, or null if the agents do not vote. */
+    @Nullable
+    Voters voters() {
+        return programs == null ? null : programs.voters();
     }
 
     Layout layout() {

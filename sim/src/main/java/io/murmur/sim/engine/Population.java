@@ -7,7 +7,9 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.network.Regions;
+import io.murmur.sim.program.Voters;
 import java.util.Arrays;
+import java.util.function.IntToLongFunction;
 
 /**
  * The identities of all agents. An agent's id is derived from the seed and spread over 64 bits, its address encodes its
@@ -19,18 +21,29 @@ public final class Population {
 
     private final long seed;
     private final Regions regions;
+    private final IntToLongFunction ids;
 
-    Population(long seed, Regions regions) {
+    Population(long seed, Regions regions, IntToLongFunction ids) {
         this.seed = seed;
+        this.ids = ids;
         this.regions = regions;
     }
 
     /** Returns an agent's unique id. */
     public long id(int index) {
-        return id(seed, index);
+        return ids.applyAsLong(index);
     }
 
-    /** Returns an agent's id in the swarm with the given seed. */
+    /** Returns the ids of a swarm's agents by index. If they vote, the ids are derived from their keys, not the seed. */
+    public static IntToLongFunction ids(long seed, int capacity, boolean voting) {
+        if (!voting) {
+            return index -> id(seed, index);
+        }
+        long[] ids = Voters.ids(capacity);
+        return index -> index >= 0 && index < capacity ? ids[index] : id(seed, index);
+    }
+
+    /** Returns an agent's id in a swarm without voters. */
     public static long id(long seed, int index) {
         return mix(mix(seed) + index);
     }

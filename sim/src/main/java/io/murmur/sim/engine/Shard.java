@@ -2,7 +2,6 @@ package io.murmur.sim.engine;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.Signer;
@@ -13,9 +12,8 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.PairKeys;
-import java.util.ArrayList;
+import io.murmur.sim.program.ShardPrograms;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * they send by target shard. Within a shard, an agent is addressed by its local index. Only one thread processes a
  * shard at a time.
  */
-final class Shard implements Host {
+final class Shard implements ShardPrograms.Shard {
     /** The maximum datagram size, which fits any path MTU. */
     static final int DATAGRAM_BYTES_MAX = 1_200;
 
     private static final int GENERATION_SHIFT = 24;
     private static final int LOCAL_MASK = (1 << GENERATION_SHIFT) - 1;
 
-    private final Plan plan;
+    private final Population population;
     private final Plan.Layout layout;
     private final int index;
     private final int first;
@@ -46,7 +44,7 @@ final class Shard implements Host {
     private final int[] sent;
     private final int[] payloads;
     private final int[] bytesSent;
-    private final @Nullable DatagramQueue[][] queues;
+    private final Outbox outbox;
     private final DatagramWriter writer = new DatagramWriter();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
@@ -62,13 +60,15 @@ final class Shard implements Host {
 
     /** Null unless agents use pair keys. */
     private @Nullable PairKeys pairs;
+    /** Null unless agents run a program. */
+    private final @Nullable ShardPrograms programs;
 
     private Worker worker;
     private int current;
     private long nowNanos;
 
-    Shard(Plan plan, int index, int slots, Timing timing, EventSink sink, Worker worker) {
-        this.plan = plan;
+    Shard(Plan plan, Population population, int index, int slots, Timing timing, EventSink sink, Worker worker) {
+        this.population = population;
         this.layout = plan.layout();
         this.index = index;
         this.first = layout.first(index);
@@ -84,8 +84,9 @@ final class Shard implements Host {
         sent = new int[count];
         payloads = new int[count];
         bytesSent = new int[count];
-        queues = new DatagramQueue[slots][layout.shards()];
+        outbox = new Outbox(layout, slots);
         pairs = plan.pairKeys(first, count);
+        programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
 
     /** Timestamps datagrams with their sender's wall clock from now on. */
@@ -107,7 +108,7 @@ final class Shard implements Host {
                 pausedAgents,
                 interceptors,
                 pairs,
-                ShardSnapshot.inFlight(queues));
+                outbox.inFlight());
     }
 
     /** Restores the state of a shard with the same agents. */
@@ -122,9 +123,7 @@ final class Shard implements Host {
         pausedAgents = image.paused();
         interceptors = image.interceptors();
         pairs = image.pairs();
-        for (ShardSnapshot.QueueContents inFlight : image.inFlight()) {
-            queues[inFlight.slot()][inFlight.target()] = new DatagramQueue(worker.pool, worker.cache, inFlight);
-        }
+        outbox.restore(image.inFlight(), worker);
     }
 
     /** Restores an agent that has already started. */
@@ -150,6 +149,10 @@ final class Shard implements Host {
 
     TimingWheel timers() {
         return timers;
+    }
+
+    Outbox outbox() {
+        return outbox;
     }
 
     Worker worker() {
@@ -190,7 +193,7 @@ final class Shard implements Host {
     /** Installs a new agent in the next generation, which invalidates its predecessor's timers. */
     void install(int local, Agent agent) {
         if (pausedAgents != null) {
-            pausedAgents.release(local, waiting -> {}); // discard the predecessor's buffered inputs
+            pausedAgents.discard(local); // the predecessor's buffered inputs
         }
         if (pairs != null && agents[local] != null) {
             pairs.forget(first + local);
@@ -226,6 +229,7 @@ final class Shard implements Host {
             select(local, now);
             counters.commands++;
             command.accept(agent);
+            settleProgram();
         }
     }
 
@@ -281,20 +285,13 @@ final class Shard implements Host {
         if (agent != null && running[local] && (generations[local] & 0xFF) == timerAgent >>> GENERATION_SHIFT) {
             select(local, now);
             counters.timer(first + local, token, now);
-            agent.fire(now, token);
-        }
-    }
-
-    /** Collects the datagrams that all shards have queued for this one in a slot. Returns false if none. */
-    boolean gather(Shard[] shards, int slot) {
-        ShardInbox inbox = worker.inbox;
-        for (Shard source : shards) {
-            DatagramQueue queue = source.queues[slot][index];
-            if (queue != null && !queue.isEmpty()) {
-                inbox.gather(queue);
+            if (programs != null && ShardPrograms.owns(token)) {
+                programs.fire(local, now, token);
+            } else {
+                agent.fire(now, token);
+                settleProgram();
             }
         }
-        return inbox.size() > 0;
     }
 
     /** Delivers one of the collected datagrams. */
@@ -316,8 +313,7 @@ final class Shard implements Host {
         receive(agent, local, sender, sentMillis, slab, at + DatagramQueue.HEADER_BYTES, length, now);
     }
 
-    private void receive(
-            Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
+    void receive(Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
         select(local, now);
         counters.datagram(first + local, sender, bytes, offset, length);
         if (datagrams != null) {
@@ -326,8 +322,8 @@ final class Shard implements Host {
         if (pairs != null) {
             pairs.onReceived(first + local, sender);
         }
-        if (pairs != null && DatagramLayout.sender(bytes, offset) != Population.id(plan.seed(), sender)) {
-            observe(new Refused(Population.id(plan.seed(), sender), Refusal.IMPERSONATION));
+        if (pairs != null && DatagramLayout.sender(bytes, offset) != population.id(sender)) {
+            observe(new Refused(population.id(sender), Refusal.IMPERSONATION));
             return;
         }
         Interceptor interceptor = interceptors == null ? null : interceptors[local];
@@ -335,6 +331,32 @@ final class Shard implements Host {
             interceptor.onReceive(new Interceptor.Port(this, agent), Population.address(sender), bytes, offset, length);
         }
         agent.receive(now, Population.address(sender), sentMillis, bytes, offset, length);
+        settleProgram();
+    }
+
+    // --- programs ---------------------------------------------------------------------------------------------------
+
+    /** Starts the program of the current agent, which has just started. */
+    void startProgram() {
+        if (programs != null) {
+            programs.start(current, nowNanos);
+        }
+    }
+
+    private void settleProgram() {
+        if (programs != null) {
+            programs.settle(current, nowNanos);
+        }
+    }
+
+    @Override
+    public Agent currentAgent() {
+        return Objects.requireNonNull(agents[current]);
+    }
+
+    @Override
+    public long clockAheadNanos() {
+        return clocks == null ? 0 : clocks.ahead(current());
     }
 
     // --- faults -----------------------------------------------------------------------------------------------------
@@ -363,20 +385,8 @@ final class Shard implements Host {
      * @param onResume runs before the inputs are delivered
      */
     void resume(int local, long now, Consumer<Agent> onResume) {
-        if (pausedAgents != null && pausedAgents.isPaused(local)) {
-            List<PausedAgents.Waiting> inputs = new ArrayList<>();
-            pausedAgents.release(local, inputs::add);
-            execute(local, now, onResume);
-            inputs.forEach(waiting -> {
-                Bytes datagram = waiting.datagram();
-                Agent agent = agents[local];
-                if (datagram == null) {
-                    fire(waiting.timerAgent(), waiting.token(), now);
-                } else if (agent != null && running[local]) {
-                    byte[] bytes = datagram.toArray();
-                    receive(agent, local, waiting.sender(), waiting.sentMillis(), bytes, 0, bytes.length, now);
-                }
-            });
+        if (pausedAgents != null) {
+            pausedAgents.resume(this, local, now, onResume);
         }
     }
 
@@ -401,7 +411,7 @@ final class Shard implements Host {
         if (interceptor == null) {
             transmit(to, datagram);
         } else {
-            interceptor.onSend(new Interceptor.Port(this, Objects.requireNonNull(agents[current])), to, datagram);
+            interceptor.onSend(new Interceptor.Port(this, currentAgent()), to, datagram);
         }
     }
 
@@ -436,18 +446,6 @@ final class Shard implements Host {
         }
     }
 
-    /** Queues a datagram of the current agent for the receiver's shard. */
-    void post(int slot, int receiver, int timeNanos, byte[] bytes, int offset, int length) {
-        int target = layout.shardOf(receiver);
-        DatagramQueue queue = queues[slot][target];
-        if (queue == null) {
-            queue = new DatagramQueue(worker.pool);
-            queues[slot][target] = queue;
-        }
-        int local = receiver - layout.first(target);
-        queue.append(worker.cache, local, current(), timeNanos, bytes, offset, length);
-    }
-
     @Override
     public void schedule(long delayNanos, long token) {
         timing.schedule(this, delayNanos, token);
@@ -473,12 +471,15 @@ final class Shard implements Host {
     public void observe(Event event) {
         counters.events[EventKind.of(event).index()]++;
         sink.observe(current(), nowNanos, event);
+        if (programs != null) {
+            programs.observe(current, event);
+        }
     }
 
     @Override
     public void digestHandled(int exchange, long peer, Event.Agreement agreement) {
         if (followsExchanges) {
-            Host.super.digestHandled(exchange, peer, agreement);
+            ShardPrograms.Shard.super.digestHandled(exchange, peer, agreement);
         } else {
             counters.events[EventKind.DIGEST_ANSWERED.index()]++;
         }
@@ -487,7 +488,7 @@ final class Shard implements Host {
     @Override
     public void exchanged(int exchange, long peer, Event.Agreement agreement, long durationNanos) {
         if (followsExchanges) {
-            Host.super.exchanged(exchange, peer, agreement, durationNanos);
+            ShardPrograms.Shard.super.exchanged(exchange, peer, agreement, durationNanos);
         } else {
             counters.events[EventKind.EXCHANGE_ENDED.index()]++;
         }

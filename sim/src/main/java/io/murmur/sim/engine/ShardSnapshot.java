@@ -1,7 +1,6 @@
 package io.murmur.sim.engine;
 
 import io.murmur.sim.network.PairKeys;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +29,4 @@ record ShardSnapshot(
      * @param position the write offset in the last chunk
      */
     record QueueContents(int slot, int target, List<byte[]> chunks, int position) {}
-
-    /** Returns the contents of all non-empty queues. */
-    static List<QueueContents> inFlight(@Nullable DatagramQueue[][] queues) {
-        List<QueueContents> mail = new ArrayList<>();
-        for (int slot = 0; slot < queues.length; slot++) {
-            for (int target = 0; target < queues[slot].length; target++) {
-                DatagramQueue queue = queues[slot][target];
-                if (queue != null && !queue.isEmpty()) {
-                    mail.add(queue.contents(slot, target));
-                }
-            }
-        }
-        return mail;
-    }
 }

@@ -58,7 +58,10 @@ public final class Swarm implements AutoCloseable {
     private Swarm(EventSink.Factory sinks, Plan plan) {
         this.plan = plan;
         conditions = plan.conditions();
-        population = new Population(plan.seed(), plan.conditions().regions());
+        population = new Population(
+                plan.seed(),
+                plan.conditions().regions(),
+                Population.ids(plan.seed(), plan.capacity(), plan.voters() != null));
         layout = plan.layout();
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
@@ -68,7 +71,7 @@ public final class Swarm implements AutoCloseable {
         workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, chunks);
         for (int i = 0; i < shards.length; i++) {
             EventSink sink = sinks.open(layout.first(i), layout.count(i));
-            shards[i] = new Shard(plan, i, timing.slots(), timing, sink, workers.caller());
+            shards[i] = new Shard(plan, population, i, timing.slots(), timing, sink, workers.caller());
         }
         timing.attach(shards, workers);
         seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
@@ -258,6 +261,7 @@ public final class Swarm implements AutoCloseable {
         command(index, agent -> {
             agent.start(nowNanos(), SeedList.of(addresses));
             agent.restoreDead(nowNanos(), dead);
+            shard.startProgram();
         });
     }
 

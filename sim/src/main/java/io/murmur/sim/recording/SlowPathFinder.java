@@ -1,6 +1,5 @@
 package io.murmur.sim.recording;
 
-import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
@@ -72,7 +71,7 @@ final class SlowPathFinder {
 
     private int index(long id) {
         for (int agent = 0; agent < swarm.capacity(); agent++) {
-            if (Population.id(swarm.plan().seed(), agent) == id) {
+            if (swarm.population().id(agent) == id) {
                 return agent;
             }
         }

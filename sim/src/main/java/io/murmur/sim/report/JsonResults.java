@@ -178,6 +178,7 @@ public final class JsonResults {
         ArrayNode faults = node.putArray("faults");
         aftermath.incidents().forEach(incident -> put(incident, faults.addObject()));
         OperationTable.put(result.operations(), node);
+        ProgramTable.put(result.program(), node);
         node.set("tracing", object(result.tracing()));
         ArrayNode violations = node.putArray("violations");
         result.violations().forEach(violation -> violations.add(violation.toString()));

@@ -65,6 +65,7 @@ public final class ResultTable {
         new TracingTable(out).print(result.tracing(), result.swarmSeconds());
         new OperationTable(out).print(result);
         new FaultTable(out).incidents(result);
+        new ProgramTable(out).print(result.program());
         out.println();
         verdict(result);
         out.flush();
@@ -181,6 +182,7 @@ public final class ResultTable {
             costs(results.stream().map(Result::costs).filter(Objects::nonNull).toList());
         }
         new OperationTable(out).print(results);
+        new ProgramTable(out).print(results);
         out.println();
         List<Result> failed =
                 results.stream().filter(result -> !result.passed()).toList();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,11 @@ final class SettingsTree {
             case Enum<?> word -> NODES.textNode(word.name().toLowerCase(Locale.ROOT));
             case List<?> list ->
                 NODES.arrayNode().addAll(list.stream().map(SettingsTree::of).toList());
+            case Map<?, ?> map -> {
+                ObjectNode object = NODES.objectNode();
+                map.forEach((name, value) -> object.set(String.valueOf(name), of(value)));
+                yield object;
+            }
             case Record record -> object(record);
             default -> NODES.textNode(setting.toString());
         };

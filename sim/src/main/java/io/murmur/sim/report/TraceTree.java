@@ -1,7 +1,6 @@
 package io.murmur.sim.report;
 
 import io.murmur.schema.MurmurAttributes;
-import io.murmur.sim.engine.Population;
 import io.murmur.sim.signal.Window;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 
 /** Prints spans grouped by trace, with children below their parents, in order of simulated time. */
@@ -40,12 +40,12 @@ public final class TraceTree {
         private static final List<AttributeKey<String>> IDS =
                 List.of(MurmurAttributes.PEER_ID, MurmurAttributes.ENTRY_OWNER_ID);
 
-        private final long seed;
+        private final IntToLongFunction ids;
         private final int places;
         private final Map<String, String> names = new HashMap<>();
 
-        Names(long seed, int places) {
-            this.seed = seed;
+        Names(IntToLongFunction ids, int places) {
+            this.ids = ids;
             this.places = places;
         }
 
@@ -60,7 +60,7 @@ public final class TraceTree {
             }
             for (int index = 0; index < places && !names.isEmpty(); index++) {
                 String name = "agent " + index;
-                names.computeIfPresent(HexFormat.of().toHexDigits(Population.id(seed, index)), (id, before) -> name);
+                names.computeIfPresent(HexFormat.of().toHexDigits(ids.applyAsLong(index)), (id, before) -> name);
             }
         }
 
@@ -69,11 +69,11 @@ public final class TraceTree {
         }
     }
 
-    /** Creates a printer for the run with the given seed and number of agent slots. */
-    public TraceTree(PrintWriter out, Window window, long seed, int places) {
+    /** Creates a printer for the run with the given ids and number of agent slots. */
+    public TraceTree(PrintWriter out, Window window, IntToLongFunction ids, int places) {
         this.out = out;
         this.window = window;
-        this.names = new Names(seed, places);
+        this.names = new Names(ids, places);
     }
 
     /** Prints all spans. */

@@ -8,6 +8,7 @@ import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.liar.GroupChecker;
+import io.murmur.sim.program.SwarmPrograms;
 import io.murmur.sim.scenario.Expectations;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -230,7 +231,9 @@ final class ExpectationChecks {
     }
 
     private void checkWritesAccepted(List<Violation> all) {
-        long reported = swarm.counters().events(EventKind.WRITE_REFUSED);
+        SwarmPrograms programs = swarm.plan().programs();
+        long reported =
+                swarm.counters().events(EventKind.WRITE_REFUSED) - (programs == null ? 0 : programs.rejections());
         if (writers.waiting() > 0 || reported != writers.rejections()) {
             String what = writers.waiting() + " writes were never taken; writers were refused " + writers.rejections()
                     + " times, and agents told of " + reported;

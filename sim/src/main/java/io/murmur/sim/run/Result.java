@@ -3,6 +3,7 @@ package io.murmur.sim.run;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.operation.OperationSummary;
+import io.murmur.sim.program.ProgramSummary;
 import io.murmur.sim.signal.TracingResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param tracing the tracing outcome of every operation
  * @param aftermath the outcome of faults and writes
  * @param operations the results of gathers, lookups and measurements
+ * @param program what the agents' programs did; null if there were none
  * @param violations the violated invariants and expectations
  */
 public record Result(
@@ -70,6 +72,7 @@ public record Result(
         TracingResult tracing,
         FaultSummary aftermath,
         OperationSummary operations,
+        @Nullable ProgramSummary program,
         List<Violation> violations) {
     /** Returns whether every invariant and expectation held. */
     public boolean passed() {

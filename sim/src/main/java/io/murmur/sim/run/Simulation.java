@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.io.Output;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.check.Bounds;
 import io.murmur.sim.check.Checkers;
+import io.murmur.sim.check.ConvergenceChecker;
 import io.murmur.sim.check.SendRateChecker;
 import io.murmur.sim.check.SwarmView;
 import io.murmur.sim.check.Violation;
@@ -15,6 +16,10 @@ import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.operation.OperationSummary;
 import io.murmur.sim.operation.Operations;
+import io.murmur.sim.program.ProgramHungException;
+import io.murmur.sim.program.ProgramSummary;
+import io.murmur.sim.program.SwarmPrograms;
+import io.murmur.sim.program.Watchdog;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.OperationTracer;
@@ -51,6 +56,10 @@ public final class Simulation {
     /** Null unless the scenario has facts or operations. */
     private final @Nullable Operations operations;
 
+    /** Null unless the scenario has a program. */
+    private final @Nullable ProgramRun programs;
+
+    private final long roundsMax;
     private final FaultInjector injector;
     private final ExpectationChecks checks;
     private final Checkers checkers;
@@ -79,6 +88,9 @@ public final class Simulation {
         ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
         writers = new WorkloadDriver(scenario.workload(), swarm, tracker, expiries);
         operations = scenario.hasOperations() ? new Operations(scenario, swarm, watchers.operations()) : null;
+        SwarmPrograms loaded = swarm.plan().programs();
+        programs = loaded == null ? null : new ProgramRun(scenario, loaded, swarm);
+        roundsMax = programs == null ? scenario.roundsMax() : programs.roundsMax();
         injector = new FaultInjector(scenario, swarm, watchers.falseDeaths(), watchers.lies(), operations);
         view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed);
         checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries);
@@ -124,7 +136,11 @@ public final class Simulation {
         return run(scenario, options, progress, telemetry, observer, Checkpointer.none());
     }
 
-    /** Runs a scenario with telemetry and an observer, and saves a checkpoint. */
+    /**
+     * Runs a scenario with telemetry and an observer, and saves a checkpoint.
+     *
+     * @throws ProgramHungException if the scenario's program hangs
+     */
     public static Result run(
             Scenario scenario,
             Options options,
@@ -132,9 +148,28 @@ public final class Simulation {
             OperationTracer telemetry,
             RunObserver observer,
             Checkpointer checkpointer) {
+        SwarmPrograms programs = scenario.loadProgram();
+        Plan plan = plan(scenario, scenario, options, programs);
+        if (programs == null) {
+            return run(scenario, options, plan, progress, telemetry, observer, checkpointer);
+        }
+        return new Watchdog(
+                        programs,
+                        scenario.program().timeoutNanos(),
+                        hang -> ProgramRun.violation(scenario, hang, "").toString())
+                .guard(() -> run(scenario, options, plan, progress, telemetry, observer, checkpointer));
+    }
+
+    private static Result run(
+            Scenario scenario,
+            Options options,
+            Plan plan,
+            Progress progress,
+            OperationTracer telemetry,
+            RunObserver observer,
+            Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
         long heap = heap();
-        Plan plan = plan(scenario, options);
         UpdateTracker tracker = new UpdateTracker(isCounted(scenario), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
@@ -164,7 +199,7 @@ public final class Simulation {
             graph.registerExternal(RunObserver.NONE);
             RunMonitors watchers = graph.read(from);
             Scenario old = saved.head().scenario();
-            Plan plan = plan(old, next == null ? old : next, options);
+            Plan plan = plan(old, next == null ? old : next, options, null);
             if (next != null) {
                 boolean counted = saved.head().whole() && isCounted(next);
                 watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
@@ -210,16 +245,12 @@ public final class Simulation {
         graph.write(to, this);
     }
 
-    private static Plan plan(Scenario scenario, Options options) {
-        return plan(scenario, scenario, options);
-    }
-
     /**
      * Returns the plan for the swarm that {@code scenario} creates.
      *
      * @param now the scenario that runs from here, which supplies the settings and the network
      */
-    private static Plan plan(Scenario scenario, Scenario now, Options options) {
+    private static Plan plan(Scenario scenario, Scenario now, Options options, @Nullable SwarmPrograms programs) {
         return new Plan(
                 scenario.bootstrap() == Bootstrap.SEEDS ? 0 : scenario.agents(),
                 scenario.places(),
@@ -233,7 +264,8 @@ public final class Simulation {
                 scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
-                scenario.needsExtension());
+                scenario.needsExtension(),
+                programs);
     }
 
     private static long heap() {
@@ -243,7 +275,7 @@ public final class Simulation {
     }
 
     private void runRounds(Progress progress, Checkpointer checkpointer) {
-        while (!settled && swarm.rounds() < scenario.roundsMax()) {
+        while (!settled && !hasFailed() && swarm.rounds() < roundsMax) {
             checkpointer.saveIfDue(this, swarm.rounds(), false);
             round();
             tracker.poll(swarm);
@@ -254,11 +286,18 @@ public final class Simulation {
             recordGrowth();
             check();
             observer.onRound(swarm);
-            progress.passed(swarm.rounds(), scenario.roundsMax(), tracker.holders(), tracker.live());
+            progress.passed(swarm.rounds(), roundsMax, tracker.holders(), tracker.live());
             settled = swarm.rounds() > scenario.quiescentFrom()
                     && (operations == null || operations.isOver())
-                    && checks.settled();
+                    && checks.settled()
+                    && (programs == null
+                            || programs.finish(() -> quiet.quiet() && ConvergenceChecker.disagreeing(view) == 0));
         }
+    }
+
+    /** Returns whether a program has thrown, which ends the run before its expectations can be judged. */
+    private boolean hasFailed() {
+        return programs != null && programs.failed();
     }
 
     private void round() {
@@ -280,7 +319,8 @@ public final class Simulation {
         swarm.settle();
         checkers.checkCheap(view); // the commands above count towards the previous interval
         swarm.advance();
-        if (writers.merging().agentsWrote()) {
+        boolean programsWrote = programs != null && programs.onRound();
+        if (writers.merging().agentsWrote() || programsWrote) {
             disturbed = swarm.rounds();
         }
         wallNanos += System.nanoTime() - wall;
@@ -326,11 +366,12 @@ public final class Simulation {
         }
         SwarmCounters figures = swarm.counters();
         long elapsed = swarm.rounds();
-        long hash = swarm.hash();
+        ProgramSummary program = programs == null ? null : programs.summary();
+        long hash = program == null ? swarm.hash() : program.mixedInto(swarm.hash());
         OperationSummary answers = operations == null ? OperationSummary.NONE : operations.finish();
         List<Violation> missed = checks.violations();
         Costs costs = sendRate == null ? null : costs(sendRate);
-        List<Violation> found = violations(missed);
+        List<Violation> found = programs != null && programs.failed() ? programs.violations() : violations(missed);
         awaitRecovery();
         TracingResult tracing = telemetry.account(swarm.counters().operations());
         return new Result(
@@ -362,13 +403,17 @@ public final class Simulation {
                 tracing,
                 faultSummary(),
                 answers,
+                program,
                 withDiscrepancies(found, tracing));
     }
 
     /** Continues until the swarm has recovered from every fault. These rounds affect no counters, hash or checks. */
     private void awaitRecovery() {
         Recovery recovery = checks.recovery();
-        while (options.end() == Options.End.QUIET && recovery.isPending() && swarm.rounds() < scenario.roundsMax()) {
+        while (options.end() == Options.End.QUIET
+                && recovery.isPending()
+                && !hasFailed()
+                && swarm.rounds() < roundsMax) {
             injector.inject();
             injector.lie(tracker.open());
             swarm.settle();
@@ -381,7 +426,7 @@ public final class Simulation {
     private FaultSummary faultSummary() {
         return new FaultSummary(
                 scenario.summary(),
-                checks.recovery().incidents(injector, swarm.rounds() >= scenario.roundsMax()),
+                checks.recovery().incidents(injector, swarm.rounds() >= roundsMax),
                 tracker.written(),
                 tracker.gone(swarm),
                 swarm.counters().lies(),
@@ -389,7 +434,7 @@ public final class Simulation {
     }
 
     private Costs costs(SendRateChecker counted) {
-        boolean waits = settled && options.end() == Options.End.QUIET;
+        boolean waits = settled && !hasFailed() && options.end() == Options.End.QUIET;
         for (int i = 0; waits && !quiet.quiet() && i < QUIET_ROUNDS_MAX; i++) {
             swarm.advance();
             check();

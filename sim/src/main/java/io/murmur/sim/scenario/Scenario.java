@@ -12,6 +12,8 @@ import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
 import io.murmur.sim.oracle.Theory;
+import io.murmur.sim.program.ProgramPlan;
+import io.murmur.sim.program.SwarmPrograms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed the default random seed, which an option can override
  * @param roundsMax the maximum length of the run
  * @param summary a human-readable description of the expected outcome; may be empty
+ * @param program what every agent runs, or {@link ProgramPlan#NONE}
  */
 public record Scenario(
         String name,
@@ -45,7 +48,8 @@ public record Scenario(
         Expectations expectations,
         String summary,
         FactPlan facts,
-        List<Operation> operations) {
+        List<Operation> operations,
+        ProgramPlan program) {
     /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
 
@@ -95,7 +99,7 @@ public record Scenario(
         operations = List.copyOf(operations);
     }
 
-    /** Creates a scenario without a summary, facts or operations. */
+    /** Creates a scenario without a summary, facts, operations or a program. */
     public Scenario(
             String name,
             int agents,
@@ -128,7 +132,8 @@ public record Scenario(
                 expectations,
                 "",
                 FactPlan.NONE,
-                List.of());
+                List.of(),
+                ProgramPlan.NONE);
     }
 
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
@@ -204,6 +209,9 @@ public record Scenario(
         if (needsExtension() && !others.needsExtension() && others.topology == Topology.FLAT) {
             throw new IllegalArgumentException("the saved swarm's agents run only gossip, but the scenario needs more");
         }
+        if (program.isSet()) {
+            throw new IllegalArgumentException("a program cannot start in a saved swarm");
+        }
         Network links = others.network;
         return new Scenario(
                 name,
@@ -223,7 +231,30 @@ public record Scenario(
                 expectations,
                 summary,
                 others.facts,
-                operations);
+                operations,
+                program);
+    }
+
+    public Scenario withProgram(ProgramPlan another) {
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.program = another;
+        return copy.build();
+    }
+
+    /**
+     * Loads the program for one run. Returns null if there is none.
+     *
+     * @throws IllegalArgumentException with one line, if it cannot run
+     */
+    public @Nullable SwarmPrograms loadProgram() {
+        if (!program.isSet()) {
+            return null;
+        }
+        SwarmPrograms programs = new SwarmPrograms(program, agents, facts.readings() == 0);
+        if (programs.voters() != null && operations.stream().anyMatch(Operation.Census.class::isInstance)) {
+            throw new IllegalArgumentException("a program with voters cannot run in a scenario with a census");
+        }
+        return programs;
     }
 
     public Scenario withSeed(long another) {

@@ -1,6 +1,7 @@
 package io.murmur.sim.scenario;
 
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.program.ProgramPlan;
 import java.util.List;
 
 /** A mutable copy of a {@link Scenario}, for changing some of its components. */
@@ -19,6 +20,7 @@ final class ScenarioBuilder {
     Network network;
     Workload workload;
     List<Fault> faults;
+    ProgramPlan program;
 
     ScenarioBuilder(Scenario base) {
         this.base = base;
@@ -34,6 +36,7 @@ final class ScenarioBuilder {
         network = base.network();
         workload = base.workload();
         faults = base.faults();
+        program = base.program();
     }
 
     Scenario build() {
@@ -54,6 +57,7 @@ final class ScenarioBuilder {
                 base.expectations(),
                 base.summary(),
                 base.facts(),
-                base.operations());
+                base.operations(),
+                program);
     }
 }

@@ -161,6 +161,7 @@ final class ScenarioKeys {
             Key.nested(SETTINGS, "").storedIn("tuning"),
             NetworkKeys.KEY,
             Key.nested(WORKLOAD, ""),
+            Key.nested(ProgramKeys.PROGRAM, ""),
             OperationKeys.FACTS_KEY,
             OperationKeys.KEY,
             FaultKeys.KEY,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -174,6 +175,14 @@ final class Section {
     /** Reads free text, which is empty if the key is absent. */
     String text(String key) {
         return has(key) ? text(node(key), "text") : "";
+    }
+
+    /** Reads a mapping from any names to texts, which is empty if the key is absent. */
+    Map<String, String> texts(String key) {
+        Section mapping = section(key);
+        Map<String, String> texts = new TreeMap<>();
+        mapping.fields.keySet().forEach(name -> texts.put(name, text(mapping.node(name), "one value")));
+        return texts;
     }
 
     /** Reads one of the allowed words. */

@@ -4,16 +4,23 @@ import io.murmur.sim.engine.Population;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.sdk.resources.Resource;
+import java.util.function.IntToLongFunction;
 
 /**
  * Identifies a run in telemetry.
  *
  * @param scenario the scenario's name
- * @param seed the seed from which agent and span ids are derived
+ * @param seed the seed from which span ids are derived
  * @param partitions the number of partitions
+ * @param ids the agents' ids by index
  */
-public record RunIdentity(String scenario, long seed, int partitions) {
+public record RunIdentity(String scenario, long seed, int partitions, IntToLongFunction ids) {
     private static final String SWARM = "simulation";
+
+    /** Identifies a run without voters. */
+    public RunIdentity(String scenario, long seed, int partitions) {
+        this(scenario, seed, partitions, index -> Population.id(seed, index));
+    }
 
     /** Returns the resource for metrics: the entire swarm as one agent whose id is the seed. */
     AgentResource swarm() {
@@ -22,6 +29,6 @@ public record RunIdentity(String scenario, long seed, int partitions) {
 
     /** Returns the resource for an agent's spans. */
     Resource agent(int index) {
-        return new AgentResource(Population.id(seed, index), "agent " + index, SWARM, Build.VERSION).resource();
+        return new AgentResource(ids.applyAsLong(index), "agent " + index, SWARM, Build.VERSION).resource();
     }
 }

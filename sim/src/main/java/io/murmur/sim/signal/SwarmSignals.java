@@ -2,7 +2,6 @@ package io.murmur.sim.signal;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.engine.EventSink;
-import io.murmur.sim.engine.Population;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
@@ -70,7 +69,7 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
         Window window = selection.window();
         if (window == null || window.covers(agent, nowNanos)) {
             accounting.agent(agent);
-            telemetry.record(Population.id(identity.seed(), agent), nowNanos, event);
+            telemetry.record(identity.ids().applyAsLong(agent), nowNanos, event);
         } else {
             telemetry.recordWithoutSpan(nowNanos, event);
         }

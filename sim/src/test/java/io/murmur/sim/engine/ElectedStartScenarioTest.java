@@ -45,7 +45,8 @@ class ElectedStartScenarioTest {
                 Plan.Start.ELECTED,
                 FactPlan.NONE,
                 0,
-                false);
+                false,
+                null);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {
                 changes.add(change);

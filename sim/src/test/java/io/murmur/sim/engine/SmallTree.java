@@ -68,7 +68,8 @@ final class SmallTree implements AutoCloseable {
                 Plan.Start.ELECTED,
                 FactPlan.NONE,
                 0,
-                false));
+                false,
+                null));
     }
 
     /** Returns a settled tree of exactly this many groups of at most four agents. */

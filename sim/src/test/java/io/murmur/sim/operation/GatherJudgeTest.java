@@ -64,7 +64,8 @@ class GatherJudgeTest {
                 Plan.Start.ELECTED,
                 facts,
                 0,
-                false);
+                false,
+                null);
         return new Swarm(plan, sinks);
     }
 

@@ -67,8 +67,8 @@ class ScenarioKeysPageTest {
     void theReaderAcceptsExactlyTheDocumentedKeys(Mapping mapping) {
         String message = String.valueOf(
                 assertThrows(ScenarioException.class, () -> ScenarioReader.parse("test", "test.yaml", mapping.text)));
-        List<String> sections =
-                List.of("kind", "settings", "network", "workload", "facts", "operations", "faults", "expectations");
+        List<String> sections = List.of(
+                "kind", "settings", "network", "workload", "program", "facts", "operations", "faults", "expectations");
         List<String> known = Stream.of(message.replaceAll("(?s).*expected one of |; did you mean.*", "")
                         .split(", "))
                 .filter(name -> !sections.contains(name))

@@ -1,0 +1,116 @@
+package io.murmur.sim.program;
+
+import io.murmur.program.Context;
+import io.murmur.program.Program;
+import io.murmur.program.Question;
+import io.murmur.program.driver.ProgramFactory;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** The programs of one run, in all shards. Its methods are called between intervals. */
+public final class SwarmPrograms {
+    /** The smallest voter set that tolerates a failure. */
+    private static final int VOTERS_DEFAULT = 4;
+
+    private final ProgramFactory factory;
+    private final boolean mayReport;
+    private final int voterCount;
+    private final @Nullable Voters voters;
+    /** The watchdog reads this while the swarm is created. */
+    private final List<ShardPrograms> shards = new CopyOnWriteArrayList<>();
+
+    /**
+     * Loads the program.
+     *
+     * @param agents the initial number of agents
+     * @param mayReport false if the scenario reports numbers in the agents' names
+     * @throws IllegalArgumentException with one line, if the plan is unusable
+     */
+    public SwarmPrograms(ProgramPlan plan, int agents, boolean mayReport) {
+        if (plan.voters() > agents) {
+            throw new IllegalArgumentException(plan.voters() + " voters need as many agents, not " + agents);
+        }
+        this.factory = ProgramLoader.load(plan);
+        this.mayReport = mayReport;
+        int needed = handlesQuestions(factory.type()) ? Math.min(agents, VOTERS_DEFAULT) : 0;
+        this.voterCount = plan.voters() == ProgramPlan.VOTERS_AS_NEEDED ? needed : plan.voters();
+        this.voters = voterCount == 0 ? null : new Voters(voterCount);
+    }
+
+    private static boolean handlesQuestions(Class<? extends Program> type) {
+        try {
+            return type.getMethod("onQuestion", Context.class, Question.class).getDeclaringClass() != Program.class;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("every program has onQuestion", e);
+        }
+    }
+
+    /** Returns the voter set, or null if the swarm does not vote. */
+    public @Nullable Voters voters() {
+        return voters;
+    }
+
+    /** Creates the host of one shard's programs. */
+    public ShardPrograms open(ShardPrograms.Shard shard, long seed, int first, int count) {
+        ShardPrograms programs = new ShardPrograms(factory, seed, mayReport, shard, first, count);
+        shards.add(programs);
+        return programs;
+    }
+
+    List<ShardPrograms> shards() {
+        return shards;
+    }
+
+    /** Ends all callbacks. The agents keep running. */
+    public void stop() {
+        shards.forEach(ShardPrograms::stop);
+    }
+
+    /** Returns whether no program of a running agent waits for anything. */
+    public boolean areIdle(IntPredicate running) {
+        return shards.stream().allMatch(shard -> shard.isIdle(running));
+    }
+
+    /**
+     * Returns the number of writes at all agents, or 0 if none can be due to a program. Agents follow up on a program's
+     * writes with their own, such as certificates and deletions of expired events.
+     */
+    public long writes() {
+        return voters != null || shards.stream().anyMatch(shard -> shard.wrote)
+                ? shards.stream().mapToLong(shard -> shard.writes).sum()
+                : 0;
+    }
+
+    /** Returns how many of the programs' writes were rejected. */
+    public long rejections() {
+        return shards.stream().mapToLong(shard -> shard.rejections).sum();
+    }
+
+    /** Returns the number of programs that have thrown. */
+    public int failures() {
+        return shards.stream().mapToInt(shard -> shard.failures).sum();
+    }
+
+    /** Returns the earliest failure, or null. */
+    public @Nullable ProgramFailure failure() {
+        ProgramFailure earliest = null;
+        for (ShardPrograms shard : shards) {
+            ProgramFailure failure = shard.failure();
+            if (failure != null && (earliest == null || failure.precedes(earliest.nanos(), earliest.agent()))) {
+                earliest = failure;
+            }
+        }
+        return earliest;
+    }
+
+    /** Merges the figures of all shards. */
+    public ProgramSummary summary(double seconds, ProgramSummary.End end) {
+        Figures all = new Figures();
+        shards.forEach(shard -> all.addAll(shard.figures()));
+        long overflows = shards.stream().mapToLong(shard -> shard.overflows).sum();
+        return new ProgramSummary(
+                factory.type().getName(), voterCount, seconds, end, all.list(), all.truncated(), overflows);
+    }
+}
