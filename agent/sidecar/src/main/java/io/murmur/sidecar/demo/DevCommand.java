@@ -189,7 +189,7 @@ public final class DevCommand implements Callable<Integer> {
         table.print(out);
         String first = swarm.agents().getFirst().api();
         out.println();
-        out.println("Web page:   " + first + "/");
+        out.println("Web page:   " + first + "/ui/");
         out.println(
                 "Commands:   murmur tree" + (port == Config.DEFAULT.api().bind().port() ? "" : " --api " + first));
         out.println("Voting:     every agent is a voter, and a decision needs " + swarm.quorum() + " of " + size);

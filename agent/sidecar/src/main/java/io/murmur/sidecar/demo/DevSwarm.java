@@ -29,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -180,7 +181,7 @@ final class DevSwarm implements AutoCloseable {
     /** Polls a condition. An error response counts as false, and is kept as the reason for the wait. */
     private void await(String what, BooleanSupplier condition) throws InterruptedException {
         waitingFor = what;
-        while (true) {
+        while (!Thread.interrupted()) {
             try {
                 if (condition.getAsBoolean()) {
                     return;
@@ -188,8 +189,9 @@ final class DevSwarm implements AutoCloseable {
             } catch (Failure e) {
                 waitingFor = what + " (" + e.getMessage() + ")";
             }
-            Thread.sleep(POLL_INTERVAL);
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
+        throw new InterruptedException();
     }
 
     private static AgentDocument describe(Sidecar agent) {
