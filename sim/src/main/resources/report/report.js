@@ -165,7 +165,8 @@
     const agents = chosen.places > chosen.agents
       ? number(chosen.agents) + ' to ' + number(chosen.places) : number(chosen.agents);
     const kind = data.settings.topology === 'flat' ? 'in a flat swarm' : 'in a tree of groups';
-    const title = agents + ' agents ' + kind + ': ' + (data.scenarioText === null ? 'one update' : chosen.scenario);
+    const unnamed = chosen.program ? chosen.program.class : 'one update';
+    const title = agents + ' agents ' + kind + ': ' + (data.scenarioText === null ? unnamed : chosen.scenario);
     document.title = title;
     report.append(
       make('h1', {}, title),

@@ -129,6 +129,7 @@ class ProgramCommandTest {
         String report = Files.readString(directory.resolve("report.html"));
         assertTrue(report.contains("\\u003c/script>ticks"));
         assertFalse(report.contains("</script>ticks"));
+        assertTrue(report.contains("\"updates\":1,"), "the chart shows only the workload's update");
 
         run(0, "replay --of @result --agents 1 --rounds 1");
         assertPrinted("Run hash matches");

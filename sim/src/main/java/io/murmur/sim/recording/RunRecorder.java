@@ -23,6 +23,9 @@ public final class RunRecorder implements RunObserver {
     private final List<RunListener> listeners;
     private final Map<EntryId, Tracked> updates = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
+    /** Programs can write without limit and on any thread, and nothing tracks how far their writes have spread. */
+    private final boolean workloadOnly;
+
     private long intervalNanos;
     private long stepNanos;
     private long roundStartNanos;
@@ -53,6 +56,7 @@ public final class RunRecorder implements RunObserver {
      */
     public RunRecorder(List<RunListener> listeners, Scenario scenario) {
         this.listeners = List.copyOf(listeners);
+        this.workloadOnly = scenario.program().isSet();
         listeners.forEach(listener -> listener.onPrepare(scenario));
     }
 
@@ -75,7 +79,7 @@ public final class RunRecorder implements RunObserver {
                     }
                     listeners.forEach(listener -> listener.onApply(tracked.update, agent, applied.from(), nowNanos));
                 }
-            } else if (event instanceof Event.EntryWritten written) {
+            } else if (event instanceof Event.EntryWritten written && !workloadOnly) {
                 write(written.entry(), agent, nowNanos);
             }
             listeners.forEach(listener -> listener.onEvent(agent, nowNanos, event));
@@ -89,6 +93,13 @@ public final class RunRecorder implements RunObserver {
         @Override
         public @Nullable DatagramSink datagrams() {
             return datagrams;
+        }
+    }
+
+    @Override
+    public void onWorkloadWrite(Entry entry, int writer, long nowNanos) {
+        if (workloadOnly) {
+            write(entry, writer, nowNanos);
         }
     }
 

@@ -20,6 +20,9 @@ public interface RunObserver extends EventSink.Factory {
     /** Called before the first round. The agents may already have processed inputs. */
     default void onStart(Swarm swarm) {}
 
+    /** Called when the workload has written an update, before any agent receives it. */
+    default void onWorkloadWrite(Entry update, int writer, long nowNanos) {}
+
     /**
      * Called after each round with the number of live agents that have an update, until all or none do.
      *

@@ -113,7 +113,8 @@ final class UpdateTracker {
         return log;
     }
 
-    void wrote(Entry entry, long round, long nowNanos) {
+    void wrote(Entry entry, int writer, long round, long nowNanos) {
+        observer.onWorkloadWrite(entry, writer, nowNanos);
         Update update = new Update(entry, log.track(entry), round, nowNanos);
         all.add(update);
         open.add(update);

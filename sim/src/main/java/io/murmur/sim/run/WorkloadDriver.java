@@ -124,7 +124,7 @@ final class WorkloadDriver {
                 if (expiries != null) {
                     expiries.wrote(entry, write.expires);
                 }
-                tracker.wrote(entry, swarm.rounds(), swarm.nowNanos());
+                tracker.wrote(entry, write.writer, swarm.rounds(), swarm.nowNanos());
                 newest.merge(entry.key(), entry, (before, now) -> now.supersedes(before) ? now : before);
                 return true;
             }
