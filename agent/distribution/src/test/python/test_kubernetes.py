@@ -1,5 +1,6 @@
 """The chart and the manifests: a real API server admits them, and their pods work as it stores them."""
 
+import base64
 import json
 import os
 import re
@@ -54,6 +55,38 @@ ledger:
   config: {agent: {tags: {role: ledger}}, ledger: {electionTimeout: 2s}}
   javaOptions: -Xmx512m
   storage: {className: fast}
+"""
+
+SWEEP = """
+agent: {enabled: false}
+sweep:
+  enabled: true
+  parts: 2
+  axes: ["faults[0].share=0.1,0.5", program.settings.step=1..2]
+  runs: 2
+  args: [--agents, 20, --seed, 1000000]
+  scenarioText: "faults: [{kind: loss, from: 0, to: 5, share: 0.1}]"
+  program: {class: Steps, volume: {configMap: {name: steps}}}
+  results: {claim: results}
+  merge: true
+  javaOptions: -Xmx256m
+"""
+
+STEPS = """
+import io.murmur.program.*;
+
+public class Steps implements Program {
+    private final long step;
+
+    public Steps(Settings settings) {
+        step = settings.integer("step", 0);
+    }
+
+    @Override
+    public void onStart(Context context) {
+        context.count("steps", step);
+    }
+}
 """
 
 Json = dict[str, Any]
@@ -204,6 +237,36 @@ class KubernetesTest(WorkspaceTest):
         until(lambda: all(pod.passes_probes() for pod in pods))
         return pods
 
+    def run_job_pod(self, namespace: str, job: Json, container: Container, index: int, code: int = 0) -> str:
+        """Does the work of the Job controller and the kubelet for one pod. Its container keeps the claim's files."""
+        (_, spec), *_ = self.admit(namespace, job, 1)
+        (own,) = spec["containers"]
+        fields = {"metadata.annotations['batch.kubernetes.io/job-completion-index']": str(index)}
+        env = {
+            variable["name"]: variable.get("value") or fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]
+            for variable in own.get("env", [])
+        }
+        maps = {item["metadata"]["name"]: item for item in self.items(f"api/v1/namespaces/{namespace}/configmaps")}
+        volumes = {volume["name"]: volume for volume in spec["volumes"]}
+        for mount in own["volumeMounts"]:
+            if source := volumes[mount["name"]].get("configMap"):
+                content = maps[source["name"]]
+                container.volume(mount["mountPath"], content.get("data", {}))
+                for name, data in content.get("binaryData", {}).items():
+                    file = write(container.root / mount["mountPath"].lstrip("/") / name, "", 0o644)
+                    file.write_bytes(base64.b64decode(data))
+            else:
+                container.volume(mount["mountPath"])
+        words = [re.sub(r"\$\((\w+)\)", lambda name: env[name[1]], word) for word in own["command"] + own["args"]]
+        return run(*container.command(*words), env=container.env | env, code=code)
+
+    def program_jar(self) -> Path:
+        jdk = Path(run(MODULE.parents[1] / "murmur", "jdk", env=os.environ)) / "bin"
+        source = write(Path("Steps.java"), STEPS)
+        run(jdk / "javac", "-cp", self.launcher.parents[1] / "lib/murmur.jar", source)
+        run(jdk / "jar", "--create", "--file", "steps.jar", "Steps.class")
+        return Path("steps.jar")
+
     def assert_serves_with_a_token(self, writer: Pod, reader: Pod, path: str) -> None:
         self.assertEqual(401, request(writer.url("api", path), "PUT", "hello")[0])
         until(lambda: request(writer.url("api", path), "PUT", "hello", self.token)[0] == 200)
@@ -249,6 +312,47 @@ class KubernetesTest(WorkspaceTest):
         self.assertEqual(before["spec"]["template"], after["spec"]["template"])
         self.admit("upgrade", after, 1)
 
+    def test_the_chart_runs_a_sweep_in_parts_and_merges_them(self) -> None:
+        self.namespace("sweep", "restricted")
+        jar = self.program_jar()
+        files = {"program.jar": base64.b64encode(jar.read_bytes()).decode()}
+        self.create("api/v1/namespaces/sweep/configmaps", {"metadata": {"name": "steps"}, "binaryData": files})
+        self.helm("install", "steps", CHART, "--namespace", "sweep", "--values", write(Path("sweep.yaml"), SWEEP))
+        merge, parts = self.items("apis/batch/v1/namespaces/sweep/jobs")
+        self.assertEqual(("Indexed", 2), (parts["spec"]["completionMode"], parts["spec"]["completions"]))
+        self.assertEqual([], self.items("api/v1/namespaces/sweep/services"))
+
+        container = Container(self.image, self.work / "sweep")
+        self.run_job_pod("sweep", parts, container, 0)
+        self.assertIn("missing: part 2 of 2", self.run_job_pod("sweep", merge, container, 0, code=2))
+        self.run_job_pod("sweep", parts, container, 1)
+        self.assertIn("steps", self.run_job_pod("sweep", merge, container, 0))
+
+        values = yaml.safe_load(SWEEP)["sweep"]
+        whole: list[Word] = ["--scenario", write(Path("scenario.yaml"), values["scenarioText"]), "--runs=2"]
+        whole += [*(f"--sweep={axis}" for axis in values["axes"]), *map(str, values["args"])]
+        run(self.launcher, "sim", *whole, "--program=Steps", "--program-path", jar, "--json=whole.json")
+        self.assertEqual(Path("whole.json").read_text(), (container.root / "results/sweep.json").read_text())
+
+    def test_the_manuals_sweep_can_be_changed_and_is_no_seed_of_the_agents(self) -> None:
+        (example,) = re.findall(r"```yaml\n(.*?)```", (MODULE.parents[1] / "docs/guides/sweeps.md").read_text(), re.S)
+        self.namespace("liars", "restricted")
+        release: list[Word] = ["liars", CHART, "--namespace", "liars"]
+        self.helm("install", *release, "--values", write(Path("liars.yaml"), example))
+        (before,) = self.items("apis/batch/v1/namespaces/liars/jobs")
+        self.helm("upgrade", *release, "--reuse-values", "--set", "sweep.merge=true")
+        _, unchanged = self.items("apis/batch/v1/namespaces/liars/jobs")
+        self.assertEqual(before["metadata"]["uid"], unchanged["metadata"]["uid"])
+
+        self.helm("upgrade", *release, "--reuse-values", "--set", "sweep.merge=false,sweep.runs=50,agent.enabled=true")
+        (after,) = self.items("apis/batch/v1/namespaces/liars/jobs")
+        ((metadata, spec),) = self.admit("liars", after, 1)
+        self.assertIn("50", spec["containers"][0]["args"])
+        services = self.items("api/v1/namespaces/liars/services")
+        self.assertEqual(
+            [False, False], [s["spec"]["selector"].items() <= metadata["labels"].items() for s in services]
+        )
+
     def test_the_manuals_values_for_join_tokens_give_a_valid_configuration(self) -> None:
         page = (MODULE.parents[1] / "docs/operate/enrolment.md").read_text()
         (example,) = re.findall(r"```yaml\n(config:.*?)```", page, re.DOTALL)
@@ -271,5 +375,10 @@ class KubernetesTest(WorkspaceTest):
     def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
         self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true")
         self.assertIn("enable", self.helm("template", CHART, "--set", "ledger.enable=true", code=1))
+        self.helm("lint", "--strict", CHART, "--values", write(Path("sweep.yaml"), SWEEP))
+        self.assertNotIn("kind: Job", self.helm("template", CHART))
+        self.assertIn("sweep.axes", self.helm("template", CHART, "--set", "sweep.enabled=true", code=1))
+        no_claim = ["--values", "sweep.yaml", "--set", "sweep.results.claim="]
+        self.assertIn("sweep.results.claim", self.helm("template", CHART, *no_claim, code=1))
         too_few = ["--set", "ledger.enabled=true,ledger.agents=2"]
         self.assertIn("at least ledger.replicas", self.helm("template", CHART, *too_few, code=1))

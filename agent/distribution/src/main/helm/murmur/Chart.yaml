@@ -1,6 +1,6 @@
 apiVersion: v2
 name: murmur
-description: A Murmur agent on every node, and the agents of the ledger
+description: A Murmur agent on every node, the agents of the ledger, and sweeps of the simulator
 type: application
 version: 0.3.0
 appVersion: 0.3.0-SNAPSHOT

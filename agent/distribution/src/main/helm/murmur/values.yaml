@@ -55,3 +55,32 @@ ledger:
   nodeSelector: {}
   tolerations: []
   affinity: {}   # empty to prefer different nodes and zones
+
+# A sweep of the simulator, as an Indexed Job with a pod for each part. It needs no agents and no secret.
+sweep:
+  enabled: false
+  parts: 20
+  parallelism: 4     # the number of parts that run at once
+  axes: []           # the values of --sweep, such as ["fanout=2..6", "faults.0.share=0.1,0.3"]
+  runs: 1
+  args: []           # further options of `murmur sim`, such as [--agents, 100000]
+  scenario: ""       # the name of a ready scenario
+  scenarioText: ""   # or your own, with --set-file sweep.scenarioText=FILE
+  program:
+    class: ""        # empty for no program, or for the scenario's
+    volume: {}       # any volume with the jar, such as {configMap: {name: my-program}}
+    jar: program.jar # its path in that volume
+  results:
+    claim: ""        # an existing PersistentVolumeClaim; ReadWriteMany if the pods run on several nodes
+    directory: ""    # in that volume; empty for the release's name
+  # Adds a Job that merges the parts into sweep.json, sweep.csv and sweep.html. Turn it on when they have finished.
+  merge: false
+  javaOptions: ""    # by default the heap is three quarters of the memory limit
+  resources:
+    requests: {cpu: "2", memory: 4Gi}
+    limits: {memory: 4Gi}
+  podAnnotations: {}
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}

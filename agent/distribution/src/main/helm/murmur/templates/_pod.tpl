@@ -1,3 +1,35 @@
+{{/* What all pods share. Takes `image`, and `own`: the component's values. */}}
+{{- define "murmur.podSettings" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+terminationGracePeriodSeconds: 30
+securityContext:
+  runAsNonRoot: true
+  fsGroup: 65532
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+{{- with .image.pullSecrets }}
+imagePullSecrets: {{ toJson . }}
+{{- end }}
+{{- range $field := list "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+{{- with get $.own $field }}
+{{ $field }}: {{ toJson . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* What all containers share. Takes `root`, and `own`: the component's values. */}}
+{{- define "murmur.containerSettings" -}}
+{{- $image := .root.Values.image -}}
+image: "{{ $image.repository }}:{{ $image.tag | default .root.Chart.AppVersion }}"
+imagePullPolicy: {{ $image.pullPolicy }}
+resources: {{ toJson .own.resources }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+{{- end }}
+
 {{/* The pod template of a component. Takes `root` and `component`, which is "agent" or "ledger". */}}
 {{- define "murmur.pod" -}}
 {{- $values := .root.Values }}
@@ -14,22 +46,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  automountServiceAccountToken: false
-  enableServiceLinks: false
-  terminationGracePeriodSeconds: 30
-  securityContext:
-    runAsNonRoot: true
-    fsGroup: 65532
-    fsGroupChangePolicy: OnRootMismatch
-    seccompProfile: {type: RuntimeDefault}
-  {{- with $values.image.pullSecrets }}
-  imagePullSecrets: {{ toJson . }}
-  {{- end }}
-  {{- range $field := list "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
-  {{- with get $own $field }}
-  {{ $field }}: {{ toJson . }}
-  {{- end }}
-  {{- end }}
+  {{- include "murmur.podSettings" (dict "image" $values.image "own" $own) | nindent 2 }}
   {{- if and $ledger (not $own.affinity) }}
   affinity:
     podAntiAffinity:
@@ -46,8 +63,7 @@ spec:
   {{- end }}
   containers:
     - name: agent
-      image: "{{ $values.image.repository }}:{{ $values.image.tag | default .root.Chart.AppVersion }}"
-      imagePullPolicy: {{ $values.image.pullPolicy }}
+      {{- include "murmur.containerSettings" (dict "root" .root "own" $own) | nindent 6 }}
       args: [agent, --config, /etc/murmur/config/murmur.yaml]
       env:
         - name: MURMUR_AGENT_NAME
@@ -76,11 +92,6 @@ spec:
       startupProbe: {httpGet: {path: /v1/health/live, port: health}, periodSeconds: 1, failureThreshold: 300}
       livenessProbe: {httpGet: {path: /v1/health/live, port: health}, timeoutSeconds: 5}
       readinessProbe: {httpGet: {path: /v1/health/ready, port: health}, timeoutSeconds: 5}
-      resources: {{ toJson $own.resources }}
-      securityContext:
-        allowPrivilegeEscalation: false
-        readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
       volumeMounts:
         - {name: data, mountPath: /var/lib/murmur}
         - {name: run, mountPath: /run/murmur}

@@ -1,3 +1,4 @@
+{{- if or .Values.agent.enabled .Values.ledger.enabled }}
 # The seeds: this name resolves to every agent.
 apiVersion: v1
 kind: Service
@@ -12,3 +13,4 @@ spec:
     {{- include "murmur.selector" . | nindent 4 }}
   ports:
     - {name: gossip, port: 7946, protocol: UDP}
+{{- end }}
