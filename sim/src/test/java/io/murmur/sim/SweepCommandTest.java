@@ -34,6 +34,29 @@ class SweepCommandTest {
               - {kind: loss, from: 0, to: 8, share: 0.1}
             """;
 
+    private static final String STEPS = """
+            import io.murmur.program.*;
+
+            public class Steps implements Program {
+                private final long step;
+
+                public Steps(Settings settings) {
+                    step = settings.integer("step.size", 0);
+                }
+
+                @Override
+                public void onStart(Context context) {
+                    context.count("held", 100 / step);
+                    context.record("size", step);
+                    while (step < 0 && !Thread.interrupted()) {
+                        java.util.concurrent.locks.LockSupport.park();
+                    }
+                }
+            }
+            """;
+
+    private static final String PROGRAM = "--agents 10 --program @Steps.java --sweep program.settings.step.size=";
+
     private final Path directory;
     private String out = "";
 
@@ -44,6 +67,7 @@ class SweepCommandTest {
     @BeforeEach
     void writeScenario() throws IOException {
         Files.writeString(directory.resolve("lossy.yaml"), LOSSY);
+        Files.writeString(directory.resolve("Steps.java"), STEPS);
     }
 
     private void run(int code, String command) {
@@ -131,6 +155,49 @@ class SweepCommandTest {
     void aRunWithOtherKeysCanBeReplayedFromItsResult() {
         run(0, "--scenario @lossy.yaml --with faults.0.share=0.5 --with workload.to=1 --json @run.json");
         run(0, "replay --of @run.json --agents 0 --rounds 1");
+    }
+
+    @Test
+    void aProgramsFiguresAppearInEveryOutput() throws IOException {
+        run(0, PROGRAM + "1,2 --runs 2 --json @a.json --csv @a.csv --report @a.html");
+
+        assertEquals(500, json("a.json").at("/points/1/figures/held.sum/mean").asDouble());
+        assertEquals(1, json("a.json").at("/points/1/figures/held/mean").asDouble());
+        assertEquals(2, json("a.json").at("/points/1/figures/size.max/mean").asDouble());
+        assertTrue(out.contains("500.00 ± 0.00") && out.contains("size.max"), out);
+        assertTrue(out.lines().allMatch(line -> line.length() <= 160), out);
+        assertTrue(Files.readString(directory.resolve("a.csv")).contains(",held.sum_mean,"));
+        assertTrue(Files.readString(directory.resolve("a.html")).contains("<h2>size.p99</h2>"));
+    }
+
+    @Test
+    void aSweepIsIdentifiedByItsProgramsCodeAndNotItsPath() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("copy")).resolve("Steps.java"), STEPS);
+        Files.writeString(
+                Files.createDirectory(directory.resolve("edited")).resolve("Steps.java"), STEPS.replace("100", "200"));
+        run(0, PROGRAM + "1,2 --part 1/2 --json @first");
+        run(0, PROGRAM.replace("@", "@copy/") + "1,2 --part 2/2 --json @copied");
+        run(0, PROGRAM.replace("@", "@edited/") + "1,2 --part 2/2 --json @changed");
+
+        run(0, "merge @first @copied");
+        run(2, "merge @first @changed");
+        assertTrue(out.contains("the program differ"), out);
+    }
+
+    @Test
+    void aProgramsSettingsAreValidatedBeforeAnythingRuns() {
+        run(2, PROGRAM + "1,some --json @out.json");
+        assertTrue(out.contains("step.size") && out.contains("some"), out);
+        run(2, PROGRAM + "1 --set step.size=2 --json @out.json");
+        assertFalse(Files.exists(directory.resolve("out.json")));
+    }
+
+    @Test
+    void aProgramThatThrowsOrHangsIsNamedWithItsReplayCommand() {
+        run(1, PROGRAM + "1,0");
+        assertTrue(out.matches("(?s).*by zero.*Replay it with: [^\n]*--with program.settings.step.size=0.*"), out);
+        run(1, PROGRAM + "-1 --with program.timeout=5s");
+        assertTrue(out.matches("(?s).*onStart.*Replay it with: [^\n]*program.settings.step.size=-1.*"), out);
     }
 
     @ParameterizedTest

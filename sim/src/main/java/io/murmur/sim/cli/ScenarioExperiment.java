@@ -1,5 +1,9 @@
 package io.murmur.sim.cli;
 
+import io.murmur.sim.program.Figure;
+import io.murmur.sim.program.ProgramHungException;
+import io.murmur.sim.program.ProgramPlan;
+import io.murmur.sim.program.ProgramSummary;
 import io.murmur.sim.report.RunRequest;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -8,6 +12,7 @@ import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.ScenarioWriter;
 import io.murmur.sim.sweep.Experiment;
 import io.murmur.sim.sweep.SweepPoint;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,9 +20,11 @@ import java.util.function.Consumer;
 /**
  * Runs a scenario as one point of a sweep.
  *
+ * @param code the fingerprint of its program's code
  * @param failures receives the first violation of each run that fails, and the command that replays it
  */
-record ScenarioExperiment(RunRequest request, Options.End end, Consumer<String> failures) implements Experiment {
+record ScenarioExperiment(RunRequest request, Options.End end, String code, Consumer<String> failures)
+        implements Experiment {
     private static final long AGENT_BYTES = 4 << 10;
 
     private static final long BASE_BYTES = 64 << 20;
@@ -27,15 +34,24 @@ record ScenarioExperiment(RunRequest request, Options.End end, Consumer<String> 
         return BASE_BYTES + request.scenario().places() * AGENT_BYTES;
     }
 
+    /** Has no path of a file, because those may differ between the machines that run the parts. */
     @Override
     public String subject() {
-        // The text lacks the file's name, which may differ between the machines that run the parts.
-        return ScenarioWriter.text(request.scenario()) + " until " + end;
+        ProgramPlan plan = request.scenario().program();
+        String type = String.valueOf(Path.of(plan.type()).getFileName());
+        ProgramPlan portable =
+                new ProgramPlan(type, code, plan.settings(), plan.voters(), plan.durationNanos(), plan.timeoutNanos());
+        return ScenarioWriter.text(request.scenario().withProgram(portable)) + " until " + end;
     }
 
     @Override
     public Map<String, Double> run(long seed, int threads) {
-        Result result = Simulation.run(request.scenario(), new Options(seed, threads, 0, end), Progress.NONE);
+        Result result;
+        try {
+            result = Simulation.run(request.scenario(), new Options(seed, threads, 0, end), Progress.NONE);
+        } catch (ProgramHungException hung) {
+            throw hung.withReplay(request.command(seed));
+        }
         if (!result.passed()) {
             failures.accept(
                     "a run failed: " + result.violations().getFirst() + "\nReplay it with:  " + request.command(seed));
@@ -48,6 +64,25 @@ record ScenarioExperiment(RunRequest request, Options.End end, Consumer<String> 
         figures.put("entries", result.payloadsPerAgent());
         figures.put("bytes", result.bytesPerAgent());
         figures.put(SweepPoint.HELD, result.passed() ? 1.0 : 0);
+        ProgramSummary program = result.program();
+        if (program != null) {
+            program.figures().forEach(figure -> put(figures, figure));
+        }
         return figures;
+    }
+
+    /** Adds a program's figure. The suffixes keep its names apart from the simulator's. */
+    private static void put(Map<String, Double> figures, Figure figure) {
+        String name = figure.name();
+        if (figure.isCounter()) {
+            figures.put(name + SweepPoint.SUM, figure.sum().doubleValue());
+        } else {
+            figures.put(name + SweepPoint.COUNT, (double) figure.count());
+            figures.put(name + ".mean", figure.mean());
+            figures.put(name + ".min", figure.min());
+            figures.put(name + ".p50", figure.p50());
+            figures.put(name + ".p99", figure.p99());
+            figures.put(name + ".max", figure.max());
+        }
     }
 }

@@ -8,10 +8,13 @@ import io.murmur.sim.scenario.KeyOverrides;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.sweep.Axis;
+import io.murmur.sim.sweep.CodeFingerprint;
 import io.murmur.sim.sweep.Part;
 import io.murmur.sim.sweep.Sweep;
 import io.murmur.sim.sweep.SweepPoint;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +40,8 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
     private static final Map<String, String> OPTION_OF_KEY =
             Map.of("network.loss", "loss", "settings.pairKeys", "pair-keys");
 
+    private static final String SETTINGS = "program.settings.";
+
     /** Plans a sweep of a scenario. The first run that fails is reported on {@code err}. */
     Sweep ofScenario(String[] texts, PrintWriter err) {
         List<Axis> axes = axes(texts, name -> OPTION_OF_KEY.getOrDefault(name, KeyOverrides.path(name)));
@@ -48,10 +53,11 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
                 err.flush();
             }
         };
-        long seed = swarm.seed(experiment(Axis.combinations(axes).getFirst(), failures)
+        Map<List<Path>, String> code = new HashMap<>(Map.of(List.of(), ""));
+        long seed = swarm.seed(experiment(Axis.combinations(axes).getFirst(), code, failures)
                 .request()
                 .scenario());
-        Sweep sweep = new Sweep(axes, seed, runs, part, point -> experiment(point, failures));
+        Sweep sweep = new Sweep(axes, seed, runs, part, point -> experiment(point, code, failures));
         List<SweepPoint> points = sweep.result().points();
         axes.forEach(axis -> checkEffect(axis, points));
         return sweep;
@@ -102,6 +108,9 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
         String name = OPTION_OF_KEY.getOrDefault(axis.name(), axis.name());
         if (OPTIONS.contains(name)) {
             checkNotGiven(name, axis);
+        } else if (name.startsWith(SETTINGS)
+                && swarm.given(agents).containsKey(RunRequest.SETTING + name.substring(SETTINGS.length()))) {
+            checkNotGiven("set", axis);
         } else if (name.equals("seed")) {
             throw swarm.usageError("--sweep seed: use --runs, which takes consecutive seeds starting at --seed");
         } else if (!name.matches(".*[.\\[].*") && !ScenarioReader.TOP_KEYS.contains(name)) {
@@ -136,7 +145,8 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
         }
     }
 
-    private ScenarioExperiment experiment(Map<String, String> point, Consumer<String> failures) {
+    /** Creates the experiment of a combination. {@code code} caches the fingerprints of programs. */
+    private ScenarioExperiment experiment(Map<String, String> point, Map<List<Path>, String> code, Consumer<String> failures) {
         Map<String, String> options = new LinkedHashMap<>(swarm.given(agents));
         point.forEach((name, value) -> {
             if (OPTIONS.contains(name)) {
@@ -154,7 +164,8 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
             changed.check("--agents", size);
             Scenario scenario = changed.scenario(size);
             Options.End end = changed.end == null ? Options.End.QUIET : changed.end;
-            return new ScenarioExperiment(new RunRequest(scenario, null, options, 1), end, failures);
+            String fingerprint = code.computeIfAbsent(scenario.program().files(), CodeFingerprint::of);
+            return new ScenarioExperiment(new RunRequest(scenario, null, options, 1), end, fingerprint, failures);
         } catch (IllegalArgumentException e) {
             throw swarm.usageError("--sweep: " + point + " is invalid: " + e.getMessage(), e);
         }

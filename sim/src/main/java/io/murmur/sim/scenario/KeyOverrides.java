@@ -34,7 +34,9 @@ public final class KeyOverrides {
     YamlNode applyTo(YamlNode root) {
         YamlNode changed = root;
         for (Map.Entry<String, String> each : values.entrySet()) {
-            List<String> steps = List.of(each.getKey().split("\\.", -1));
+            // The name of a program's setting may contain dots.
+            int stepsMax = each.getKey().startsWith("program.settings.") ? 3 : -1;
+            List<String> steps = List.of(each.getKey().split("\\.", stepsMax));
             if (steps.contains("")) {
                 throw new ScenarioException(at + ": expected a key such as network.loss or faults.0.share");
             }

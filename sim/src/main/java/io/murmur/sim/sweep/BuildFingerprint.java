@@ -1,6 +1,7 @@
 package io.murmur.sim.sweep;
 
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.program.driver.Driver;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.engine.Swarm;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.zip.CRC32;
 
 /** Distinguishes builds of the same version, because changed code gives different results. */
 public final class BuildFingerprint {
-    private static final List<Class<?>> PARTS = List.of(Agent.class, Hierarchy.class, Swarm.class);
+    private static final List<Class<?>> PARTS = List.of(Agent.class, Hierarchy.class, Driver.class, Swarm.class);
 
     /** A checksum of the jars that determine a simulated swarm's behaviour. */
     public static final String CHECKSUM = checksum();

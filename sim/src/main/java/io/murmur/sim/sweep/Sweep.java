@@ -2,11 +2,14 @@ package io.murmur.sim.sweep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.murmur.sim.program.ProgramHungException;
 import io.murmur.telemetry.vocabulary.Build;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -123,7 +126,9 @@ public final class Sweep {
             CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
         } catch (CompletionException failed) {
             file.write(result());
-            throw new IllegalStateException("a run failed: " + failed.getCause(), failed.getCause());
+            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+            boolean isExplained = cause instanceof ProgramHungException || cause instanceof UncheckedIOException;
+            throw new IllegalStateException(isExplained ? cause.getMessage() : "a run failed: " + cause, cause);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.sim.sweep;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,23 @@ public record SweepPoint(Map<String, String> values, String subject, List<Finish
     /** The name of the figure that is 1 if a run passed, and 0 otherwise. */
     public static final String HELD = "held";
 
+    /** Ends the name of a total, which is 0 in a run that lacks it. */
+    public static final String SUM = ".sum";
+
+    /** Ends the name of a number of samples, which is 0 in a run that lacks it. */
+    public static final String COUNT = ".count";
+
     /** Returns the estimate of each figure that at least one run has. */
     public Map<String, Estimate> estimates() {
         Map<String, List<Double>> figures = new LinkedHashMap<>();
         runs.forEach(run -> run.figures()
                 .forEach((name, value) ->
                         figures.computeIfAbsent(name, _ -> new ArrayList<>()).add(value)));
+        figures.forEach((name, values) -> {
+            if (name.endsWith(SUM) || name.endsWith(COUNT)) {
+                values.addAll(Collections.nCopies(runs.size() - values.size(), 0.0));
+            }
+        });
         Map<String, Estimate> estimates = new LinkedHashMap<>();
         figures.forEach((name, values) ->
                 estimates.put(name, name.equals(HELD) ? Estimate.ofProportion(values) : Estimate.of(values)));

@@ -22,6 +22,8 @@ public final class SweepTable {
             "Values are means over the runs; ± or brackets give the 95 % confidence interval.";
 
     private static final int DECIMALS_MAX = 12;
+    private static final int WIDTH_MAX = 160;
+    private static final String GAP = "  ";
 
     private final List<SweepPoint> points;
     private final List<String> options;
@@ -34,7 +36,7 @@ public final class SweepTable {
         points.forEach(point -> figures.addAll(point.estimates().keySet()));
     }
 
-    /** Returns the human-readable table, with a mean and its confidence interval in each cell. */
+    /** Returns the table with a mean and its confidence interval in each cell. A wide one continues below. */
     public String text() {
         List<List<String>> rows = rows();
         int[] widths = IntStream.range(0, rows.getFirst().size())
@@ -43,11 +45,31 @@ public final class SweepTable {
                         .max()
                         .orElse(0))
                 .toArray();
+        int keys = options.size() + 1;
+        List<String> blocks = new ArrayList<>();
+        int from = keys;
+        do {
+            int to = Math.min(from + 1, widths.length);
+            while (to < widths.length && columns(keys, from, to + 1).map(column -> widths[column] + GAP.length()).sum() <= WIDTH_MAX) {
+                to++;
+            }
+            blocks.add(block(rows, widths, columns(keys, from, to).toArray()));
+            from = to;
+        } while (from < widths.length);
+        return String.join(System.lineSeparator(), blocks);
+    }
+
+    /** Returns the columns that identify a row, followed by a range of figures. */
+    private static IntStream columns(int keys, int from, int to) {
+        return IntStream.concat(IntStream.range(0, keys), IntStream.range(from, to));
+    }
+
+    private static String block(List<List<String>> rows, int[] widths, int[] columns) {
         return rows.stream()
-                .map(row -> IntStream.range(0, widths.length)
+                .map(row -> IntStream.of(columns)
                         .mapToObj(column ->
                                 " ".repeat(widths[column] - row.get(column).length()) + row.get(column))
-                        .collect(Collectors.joining("  ")))
+                        .collect(Collectors.joining(GAP)))
                 .collect(Collectors.joining(System.lineSeparator(), "", System.lineSeparator()));
     }
 
@@ -109,7 +131,7 @@ public final class SweepTable {
                     .append(',')
                     .append(point.runs().size());
             Map<String, Estimate> estimates = point.estimates();
-            figures.forEach(figure -> text.append(columns(estimates.get(figure))));
+            figures.forEach(figure -> text.append(fields(estimates.get(figure))));
             text.append('\n');
         }
         Files.writeString(file, text);
@@ -122,7 +144,7 @@ public final class SweepTable {
                 .collect(Collectors.joining(","));
     }
 
-    private static String columns(@Nullable Estimate estimate) {
+    private static String fields(@Nullable Estimate estimate) {
         if (estimate == null) {
             return ",0,,,";
         }

@@ -2,17 +2,22 @@ package io.murmur.sim.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +125,33 @@ class SweepTest {
         SweepReport.write(new SweepResult("<u>", "0", 1, 1, Part.WHOLE, points), directory.resolve("html"));
         String page = Files.readString(directory.resolve("html"));
         assertTrue(page.contains("<h2>&lt;b>") && !page.matches("(?s).*<[biu]>.*"), page);
+    }
+
+    @Test
+    void aRunThatNeverCountsHasASumOfZero() {
+        List<FinishedRun> runs = List.of(new FinishedRun("a", 1, Map.of("lost.sum", 6.0)), new FinishedRun("a", 2, Map.of()));
+        assertEquals(Estimate.of(List.of(6.0, 0.0)), new SweepPoint(Map.of(), "a", runs).estimates().get("lost.sum"));
+    }
+
+    @Test
+    void aFingerprintChangesOnlyWithTheCode(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("A.class"), "one");
+        String classes = CodeFingerprint.of(List.of(directory));
+        String jar = jarFingerprint(directory.resolve("a.jar"), "one", 0);
+
+        assertEquals(jar, jarFingerprint(directory.resolve("b.jar"), "one", 1_000_000_000_000L));
+        assertNotEquals(jar, jarFingerprint(directory.resolve("a.jar"), "two", 0));
+        assertEquals(classes, CodeFingerprint.of(List.of(directory)));
+        Files.writeString(directory.resolve("A.class"), "two");
+        assertNotEquals(classes, CodeFingerprint.of(List.of(directory)));
+    }
+
+    private static String jarFingerprint(Path jar, String content, long millis) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.putNextEntry(new ZipEntry("A.class").setLastModifiedTime(FileTime.fromMillis(millis)));
+            zip.write(content.getBytes(StandardCharsets.UTF_8));
+        }
+        return CodeFingerprint.of(List.of(jar));
     }
 
     @Test
