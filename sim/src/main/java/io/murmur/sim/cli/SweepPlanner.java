@@ -146,7 +146,8 @@ record SweepPlanner(SwarmOptions swarm, @Nullable Integer agents, int runs, Part
     }
 
     /** Creates the experiment of a combination. {@code code} caches the fingerprints of programs. */
-    private ScenarioExperiment experiment(Map<String, String> point, Map<List<Path>, String> code, Consumer<String> failures) {
+    private ScenarioExperiment experiment(
+            Map<String, String> point, Map<List<Path>, String> code, Consumer<String> failures) {
         Map<String, String> options = new LinkedHashMap<>(swarm.given(agents));
         point.forEach((name, value) -> {
             if (OPTIONS.contains(name)) {

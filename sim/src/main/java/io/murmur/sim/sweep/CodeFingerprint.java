@@ -42,7 +42,8 @@ public final class CodeFingerprint {
         SortedMap<String, Long> checksums = new TreeMap<>();
         if (Files.isDirectory(file)) {
             try (Stream<Path> below = Files.walk(file, FileVisitOption.FOLLOW_LINKS)) {
-                for (Path each : below.filter(path -> path.toString().endsWith(".class")).toList()) {
+                for (Path each :
+                        below.filter(path -> path.toString().endsWith(".class")).toList()) {
                     checksums.put(file.relativize(each).toString(), checksum(each));
                 }
             }

@@ -50,7 +50,11 @@ public final class SweepTable {
         int from = keys;
         do {
             int to = Math.min(from + 1, widths.length);
-            while (to < widths.length && columns(keys, from, to + 1).map(column -> widths[column] + GAP.length()).sum() <= WIDTH_MAX) {
+            while (to < widths.length
+                    && columns(keys, from, to + 1)
+                                    .map(column -> widths[column] + GAP.length())
+                                    .sum()
+                            <= WIDTH_MAX) {
                 to++;
             }
             blocks.add(block(rows, widths, columns(keys, from, to).toArray()));

@@ -129,8 +129,11 @@ class SweepTest {
 
     @Test
     void aRunThatNeverCountsHasASumOfZero() {
-        List<FinishedRun> runs = List.of(new FinishedRun("a", 1, Map.of("lost.sum", 6.0)), new FinishedRun("a", 2, Map.of()));
-        assertEquals(Estimate.of(List.of(6.0, 0.0)), new SweepPoint(Map.of(), "a", runs).estimates().get("lost.sum"));
+        List<FinishedRun> runs =
+                List.of(new FinishedRun("a", 1, Map.of("lost.sum", 6.0)), new FinishedRun("a", 2, Map.of()));
+        assertEquals(
+                Estimate.of(List.of(6.0, 0.0)),
+                new SweepPoint(Map.of(), "a", runs).estimates().get("lost.sum"));
     }
 
     @Test
