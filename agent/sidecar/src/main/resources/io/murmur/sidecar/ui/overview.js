@@ -37,7 +37,7 @@ function MainFigures() {
     {label: 'Live agents', value: atLeast + number(live), to: href('agents'), ...note(dead, 'dead', 'none dead')},
     swarm.inTree && {label: 'Groups', value: atLeast + number(groups), to: href('tree'), ...note(lost, 'lost', 'none lost')},
     services && {label: 'Services', value: number(services.length), to: href('services'),
-      ...note(services.filter(one => one.healthy < one.instances).length, 'unhealthy or degraded', services.length > 0 ? 'all healthy' : 'none registered')},
+      ...note(services.filter(one => one.healthy < one.instances).length, 'with failed checks', services.length > 0 ? 'all healthy' : 'none registered')},
     shards && {label: 'Ledger shards', value: number(shards.length), to: href('ledger'),
       ...note(shards.filter(shard => !shard.leader).length, 'without a leader', shards.length > 0 ? 'none without a leader' : 'not founded')},
     voting && {label: 'Open questions', value: number(voting.questions.filter(one => one.status === 'open').length),

@@ -57,7 +57,7 @@ function Spread() {
   const whom = swarm.inTree ? 'members of this group' : 'members';
   return spread && html`
     <p class="spread">${shorten(label(spread.entry), 40)} ${spread.share === 1 ? 'appears to be on all ' + whom
-      : `is on about ${percent(spread.share)} of the ${whom} after ${span(spread.ageMillis)} (${plural(spread.samples, 'sample')})`}</p>
+      : `is on about ${percent(spread.share)} of the ${whom} after ${span(spread.ageMillis)}`}</p>
     <progress max="1" value=${spread.share} aria-label="Estimated share of the members that have the latest write"/>`;
 }
 
