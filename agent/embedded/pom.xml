@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The options of the JVMs that the benchmark measures. -->
-    <measure/>
+    <bench.jvm/>
   </properties>
 
   <dependencies>
@@ -163,11 +163,23 @@
         </plugins>
       </build>
     </profile>
-    <!-- `mvn -Pbench verify -pl agent/embedded -am` measures the start and the memory of an embedded agent. -->
+    <!-- `mvn -Pbench verify -pl agent/embedded -am -Dbench.skip` measures start and memory, and skips the other modules' benchmarks. -->
     <profile>
       <id>bench</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bench-sources</id>
+                <configuration>
+                  <skipAddTestSource>false</skipAddTestSource>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
@@ -192,7 +204,8 @@
               <execution>
                 <id>bench</id>
                 <configuration>
-                  <commandlineArgs>-cp %classpath io.murmur.embedded.bench.Footprint ${project.build.directory}/${project.build.finalName}.jar ${project.build.directory}/libraries.txt ${measure}</commandlineArgs>
+                  <skip>false</skip>
+                  <commandlineArgs>-cp %classpath io.murmur.embedded.bench.Footprint ${project.build.directory}/${project.build.finalName}.jar ${project.build.directory}/libraries.txt ${bench.jvm}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
