@@ -35,6 +35,7 @@ class ArchitecturePageTest {
             "agent/bls",
             "agent/ledger",
             "agent/sidecar",
+            "agent/embedded",
             "sim",
             "agent/client");
 
