@@ -17,13 +17,14 @@ public final class Quota implements Program {
 
     private final double capacity;
     private final Duration period;
+    private final double busy;
     private long demand;
     private long allowance;
 
     public Quota(Settings settings) {
         capacity = settings.number("capacity", 1_000_000);
-        period = settings.duration("period", Duration.ofSeconds(5));
-        demand = settings.integer("demand", -1);
+        period = settings.duration("period", Duration.ofSeconds(2));
+        busy = settings.number("busy", 0);
     }
 
     /** Returns how much this agent may use. It is 0 until the leader has published a share. */
@@ -34,15 +35,19 @@ public final class Quota implements Program {
     /** Changes how much this agent wants to use. */
     public void demand(Context agent, long wanted) {
         demand = wanted;
-        agent.report("demand", (double) demand);
+        if (demand > 0) {
+            agent.report("demand", (double) demand);
+        } else {
+            agent.withdraw("demand");
+        }
         follow(agent);
     }
 
     @Override
     public void onStart(Context agent) {
         agent.watch(SHARE);
-        // a simulated agent has no application, so it draws its demand
-        demand(agent, demand >= 0 ? demand : agent.random().nextLong(100, 1_000));
+        // a simulated agent has no application, so a random share of them is busy
+        demand(agent, agent.random().nextDouble() < busy ? agent.random().nextLong(100, 1_000) : 0);
     }
 
     @Override
@@ -72,6 +77,7 @@ public final class Quota implements Program {
 
     @Override
     public void onEntry(Context agent, Change change) {
+        agent.count("shares received", 1);
         follow(agent);
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class QuotaIT {
     private static final int AGENTS = 100_000;
-    private static final int CAPACITY = 20_000_000;
+    private static final int CAPACITY = 200_000;
 
     @Test
     void aHundredThousandSimulatedAgentsShareTheCapacity(@TempDir Path directory) throws Exception {
@@ -39,7 +39,7 @@ class QuotaIT {
                 "io.murmur.sim.Main"));
         command.addAll(List.of("--agents", Integer.toString(AGENTS), "--topology", "hierarchical", "--seed", "1"));
         command.addAll(List.of("--program", Quota.class.getName(), "--set", "capacity=" + CAPACITY));
-        command.addAll(List.of("--duration", "7s", "--json", result.toString()));
+        command.addAll(List.of("--set", "busy=0.01", "--bootstrap", "elected", "--duration", "6s", "--json", result.toString()));
         Process simulator = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -50,9 +50,10 @@ class QuotaIT {
             simulator.destroyForcibly();
         }
         JsonNode run = new ObjectMapper().readTree(result.toFile());
+        assertTrue(run.findPath("figures").at("/shares received/sum").asLong() >= AGENTS);
         long allowed = run.findPath("figures").at("/allowed/sum").asLong();
-        // each agent rounds down by less than 1
-        assertTrue(allowed > CAPACITY - AGENTS && allowed <= CAPACITY, run.findPath("figures")::toString);
+        // each busy agent rounds down by less than 1
+        assertTrue(allowed > CAPACITY - AGENTS / 50 && allowed <= CAPACITY, run.findPath("figures")::toString);
     }
 
     @Test
@@ -60,12 +61,15 @@ class QuotaIT {
         try (Agents agents = new Agents()) {
             Map<EmbeddedAgent, Quota> swarm = new LinkedHashMap<>();
             for (String name : List.of("ada", "ben", "cleo", "dan")) {
-                Quota quota = new Quota(Settings.of(Map.of("capacity", "600", "demand", "300", "period", "500ms")));
+                Quota quota = new Quota(Settings.of(Map.of("capacity", "600", "period", "500ms")));
                 swarm.put(
                         agents.start(agents.builder(name)
                                 .topology(Topology.HIERARCHICAL)
                                 .program(quota)),
                         quota);
+            }
+            for (Map.Entry<EmbeddedAgent, Quota> each : swarm.entrySet()) {
+                each.getKey().run(context -> each.getValue().demand(context, 300));
             }
             await(() -> allowances(swarm), List.of(150L, 150L, 150L, 150L)::equals);
 
