@@ -39,7 +39,8 @@ class QuotaIT {
                 "io.murmur.sim.Main"));
         command.addAll(List.of("--agents", Integer.toString(AGENTS), "--topology", "hierarchical", "--seed", "1"));
         command.addAll(List.of("--program", Quota.class.getName(), "--set", "capacity=" + CAPACITY));
-        command.addAll(List.of("--set", "busy=0.01", "--bootstrap", "elected", "--duration", "6s", "--json", result.toString()));
+        command.addAll(List.of(
+                "--set", "busy=0.01", "--bootstrap", "elected", "--duration", "6s", "--json", result.toString()));
         Process simulator = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
