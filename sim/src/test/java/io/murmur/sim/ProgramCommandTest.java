@@ -99,6 +99,11 @@ class ProgramCommandTest {
     }
 
     @Test
+    void tracingEverythingAddsUpWithEventsAndVotes() {
+        run(0, "--program #Everything --agents 12 --tracing all");
+    }
+
+    @Test
     void theVotingKernelDecidesWhetherThereIsAQuorum() throws IOException {
         String command = "--program #Everything --agents 12 --set dissenters=2";
 

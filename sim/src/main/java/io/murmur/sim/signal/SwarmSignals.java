@@ -7,9 +7,11 @@ import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.ThreadHistograms;
+import io.murmur.telemetry.trace.Spans;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
     private final FinalMetricReader reader = new FinalMetricReader();
     private final Pipeline pipeline;
     private final List<Telemetry> partitions;
+    private final LongAdder exempt = new LongAdder();
     private int opened;
 
     /**
@@ -69,6 +72,9 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
         Window window = selection.window();
         if (window == null || window.covers(agent, nowNanos)) {
             accounting.agent(agent);
+            if (Spans.isExempt(event)) {
+                exempt.increment();
+            }
             telemetry.record(identity.ids().applyAsLong(agent), nowNanos, event);
         } else {
             telemetry.recordWithoutSpan(nowNanos, event);
@@ -84,6 +90,7 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
                 operations,
                 sum(EventCounts::operations),
                 sum(EventCounts::operationsWithoutSpan),
+                exempt.sum(),
                 spans.created(),
                 spans.ended(),
                 spans.exported(),

@@ -10,6 +10,7 @@ import java.util.List;
  * @param operations operations of all agents, as counted by the engine
  * @param counted operations counted by the metrics
  * @param operationsWithoutSpan operations that did not become a span
+ * @param operationsExempt operations that need no span even in the mode {@code all}, such as expiry
  * @param spansCreated spans that the SDK started
  * @param spansEnded spans that the SDK ended
  * @param spansExported spans that a receiver accepted
@@ -23,6 +24,7 @@ public record TracingResult(
         long operations,
         long counted,
         long operationsWithoutSpan,
+        long operationsExempt,
         long spansCreated,
         long spansEnded,
         long spansExported,
@@ -38,7 +40,7 @@ public record TracingResult(
     /** Returns the result of a run without tracing. */
     public static TracingResult off(long operations) {
         return new TracingResult(
-                TracingMode.OFF, operations, operations, operations, 0, 0, 0, 0, 0, List.of(), List.of());
+                TracingMode.OFF, operations, operations, operations, 0, 0, 0, 0, 0, 0, List.of(), List.of());
     }
 
     /** Describes each count that does not balance. Empty in a correct run. */
@@ -67,7 +69,12 @@ public record TracingResult(
         switch (mode) {
             case OFF, COUNTED -> equal(found, spansCreated, "spans were created", 0, "were expected");
             case SAMPLED -> {}
-            case ALL -> equal(found, operationsWithoutSpan, "operations had no span", 0, "were expected");
+            case ALL -> {
+                if (operationsWithoutSpan > operationsExempt) {
+                    found.add(operationsWithoutSpan + " operations had no span, but only " + operationsExempt
+                            + " need none");
+                }
+            }
         }
         return found;
     }

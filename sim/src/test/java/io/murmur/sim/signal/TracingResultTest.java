@@ -18,6 +18,7 @@ class TracingResultTest {
                 operations,
                 counted,
                 without,
+                0,
                 created,
                 ended,
                 exported,
@@ -48,7 +49,7 @@ class TracingResultTest {
     @Test
     void countsThatContradictTheModeAreADiscrepancy() {
         for (TracingMode mode : List.of(TracingMode.OFF, TracingMode.COUNTED, TracingMode.ALL)) {
-            TracingResult tracing = new TracingResult(mode, 100, 100, 60, 40, 40, 30, 3, 7, RED, List.of());
+            TracingResult tracing = new TracingResult(mode, 100, 100, 60, 59, 40, 40, 30, 3, 7, RED, List.of());
             assertFalse(tracing.discrepancies().isEmpty(), mode::name);
         }
     }

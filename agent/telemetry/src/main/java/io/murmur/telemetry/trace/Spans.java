@@ -1,5 +1,6 @@
 package io.murmur.telemetry.trace;
 
+import io.murmur.hierarchical.census.CensusEvent;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.facts.FactEvent;
 import io.murmur.hierarchical.gather.Coverage;
@@ -14,6 +15,7 @@ import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.gossip.QueryResponses;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.merkle.Hash;
@@ -62,6 +64,15 @@ public final class Spans {
         this.tracer = tracer;
         this.policy = policy;
         this.seed = seed;
+    }
+
+    /** Returns whether an event may have no span although every trace is sampled. */
+    public static boolean isExempt(Event event) {
+        return switch (event) {
+            case Event.EntryExpired _, Event.EntryRevived _, QueryResponses.Received _ -> true;
+            case DecisionEvent _, CensusEvent _ -> true;
+            default -> false;
+        };
     }
 
     /** Returns the context of the recorded span, or the root context if the event is not sampled. */
