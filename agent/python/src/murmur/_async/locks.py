@@ -63,7 +63,7 @@ class AsyncLock:
     async def wait_lost(self, timeout: float | None = None) -> bool:
         """Waits until the lock is lost or released, or the timeout passes. Returns `lost`."""
         deadline = Deadline(timeout)
-        while self._session and not self._session.ended.is_set() and not deadline.passed:
+        while self._session and not (self.lost or self._session.ended.is_set() or deadline.passed):
             await self._session.ended.wait_for(deadline.left(3600))
         return self.lost
 

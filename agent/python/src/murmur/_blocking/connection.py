@@ -1,6 +1,7 @@
 # Generated from _async/connection.py by tools/generate.py. Do not edit.
 """Requests to one agent, and their retries."""
 
+import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Literal, TypeAlias
@@ -40,10 +41,25 @@ class Connection:
     def __init__(self, endpoint: Endpoint, timeout: float) -> None:
         self.endpoint = endpoint
         self.timeout = timeout
-        self.cleanups: set[Callable[[], None]] = set()
+        self._closed = False
+        self._reset()
+
+    def _reset(self) -> None:
+        self._process = os.getpid()
+        self._cleanups: set[Callable[[], None]] = set()
         self._idle: list[httpx.HTTPTransport] = []
         self._slots = Semaphore(_CONCURRENT_REQUESTS)
-        self._closed = False
+
+    def _check_process(self) -> None:
+        """A forked child must neither read its parent's sockets nor release its locks."""
+        if self._process != os.getpid():
+            self._reset()
+
+    @property
+    def cleanups(self) -> set[Callable[[], None]]:
+        """What closing the client must close first."""
+        self._check_process()
+        return self._cleanups
 
     def get(self, target: str) -> Document:
         return read_document(self.send("GET", target, "none"))
@@ -77,6 +93,7 @@ class Connection:
         A request with its own `timeout`, or that the agent holds until `wait`, takes no slot: a heartbeat must not
         queue behind other requests, nor they behind a long poll.
         """
+        self._check_process()
         limit = self.timeout if timeout is None else timeout
         retries: Deadline | None = None
         pauses = backoff()
@@ -106,6 +123,7 @@ class Connection:
 
     def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
         """Sends a request once."""
+        self._check_process()
         request = self._request(method, target, body, headers, timeout, timeout)
         try:
             transport = self._idle.pop()

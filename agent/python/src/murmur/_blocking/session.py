@@ -2,6 +2,7 @@
 """A session of the ledger, which holds a lock for as long as it is renewed."""
 
 import logging
+import os
 from collections.abc import Callable
 
 from .._clock import Deadline, now
@@ -28,6 +29,7 @@ class Session:
         self._sent = sent
         self._loss: str | None = None
         self._closed = False
+        self._process = os.getpid()
         self._heartbeat = Background("murmur-session", self._run)
 
     @classmethod
@@ -41,12 +43,16 @@ class Session:
     @property
     def loss(self) -> str | None:
         """Why the session is lost, if it is. It reads the clock, because a paused process had no heartbeat either."""
+        if self._process != os.getpid():
+            return "its session belongs to the parent process"
         if self._loss is None and not self._closed and self._time_left() <= 0:
             self._loss = f"its session could not be renewed within its TTL of {self._ttl:g} s"
         return self._loss
 
     def close(self) -> None:
         """Releases the session's lock. If the agent is unavailable, the session is left to expire."""
+        if self._process != os.getpid():
+            return
         self._loss, self._closed = self.loss, True
         self.ended.set()
         self._heartbeat.stop()

@@ -2,6 +2,7 @@
 """Watches: streams of server-sent events that reconnect and resume."""
 
 import logging
+import os
 from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Generic, Self, TypeVar
@@ -81,6 +82,7 @@ class Watch(Generic[T]):
         self._failure: Exception | None = None
         self._response: httpx.Response | None = None
         self._reader: Background | None = None
+        self._process = 0
         self._started, self._closed, self._readable, self._writable = Flag(), Flag(), Flag(), Flag()
 
     @property
@@ -92,6 +94,7 @@ class Watch(Generic[T]):
         if self._reader is not None:
             raise RuntimeError("a watch can be opened only once")
         self._connection.cleanups.add(self.close)
+        self._process = os.getpid()
         self._reader = Background("murmur-watch", self._run)
         try:
             self._started.wait()
@@ -123,6 +126,8 @@ class Watch(Generic[T]):
         self._connection.cleanups.discard(self.close)
         for flag in (self._closed, self._started, self._readable, self._writable):
             flag.set()
+        if self._process != os.getpid():
+            return  # the socket is the parent's
         if response := self._response:
             interrupt(response)
         if self._reader:
@@ -131,6 +136,8 @@ class Watch(Generic[T]):
     def _wait(self, timeout: float | None) -> bool:
         if self._reader is None:
             raise RuntimeError("enter the watch as a context manager before you read it")
+        if self._process != os.getpid():
+            raise RuntimeError("the watch belongs to the parent process; open a new one after a fork")
         deadline = Deadline(timeout)
         while True:
             self._readable.clear()
