@@ -610,6 +610,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <!-- Failsafe itself ignores -DskipTests. -->
+            <skipTests>${skipTests}</skipTests>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
