@@ -50,7 +50,7 @@ class AsyncSession:
 
     async def close(self) -> None:
         """Releases the session's lock. If the agent is unavailable, the session is left to expire."""
-        if self._process != os.getpid():
+        if self._closed or self._process != os.getpid():
             return
         self._loss, self._closed = self.loss, True
         self.ended.set()

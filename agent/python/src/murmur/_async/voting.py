@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from .._clock import Deadline, backoff
 from .._wire import ServerEvent, duration, escape, read_document, to_json
-from ..errors import Conflict, NotFound
+from ..errors import Conflict, NotFound, Unavailable
 from ..messages import Question
 from .connection import AsyncConnection
 from .runtime import sleep
@@ -48,10 +48,17 @@ class AsyncQuestions:
 
     async def result(self, id: str, timeout: float | None = None) -> Question:
         """Waits until the question is closed. Raises `TimeoutError` if it is still open after `timeout` seconds."""
-        wait = Deadline(timeout)
-        while (question := await self._once_known("GET", f"questions/{escape(id)}", wait=wait)).is_open:
+        wait, target = Deadline(timeout), f"questions/{escape(id)}"
+        question = await self._once_known("GET", target)
+        while question.is_open:
             if wait.passed:
                 raise TimeoutError(f"the question {id} is still open after {timeout} s")
+            try:
+                question = await self._once_known("GET", target, wait=wait)
+            except Unavailable:
+                if wait.passed:
+                    raise
+                await sleep(wait.left(0.2))
         return question
 
     async def cancel(self, id: str) -> Question:

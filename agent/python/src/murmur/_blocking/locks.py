@@ -10,7 +10,7 @@ from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import Connection
 from .pages import Pages
-from .runtime import finish
+from .runtime import finish, sleep
 from .session import Session
 from .watch import Feed, Watch
 
@@ -97,19 +97,34 @@ class Lock:
             self.check()
 
     def _acquire(self, wait: Deadline) -> None:
-        while self._in_use:
-            session = self._session = Session.open(self._connection, self._ttl)
+        while True:
+            try:
+                if self._try_session(wait):
+                    return
+                failure = Unavailable(f"the session ended before it acquired the lock {self.name!r}", "no-session")
+            except Unavailable as error:
+                if self._session is None:
+                    raise  # the agent has never responded, so its address may be wrong
+                failure = error
+            if wait.passed or not self._in_use:
+                raise failure
+            sleep(wait.left(0.2))
+
+    def _try_session(self, wait: Deadline) -> bool:
+        """A waiter has done no work under its session, so it can start again with another."""
+        session = self._session = Session.open(self._connection, self._ttl)
+        try:
             token = self._queue(session, wait)
-            session.on_lost = self._on_lost
-            if token is not None and self._in_use and not session.loss:
-                self._token = token
-                return
-            # A waiter has done no work under its lost session, so it can start again.
-            session.on_lost = None
+        except Unavailable:
             session.close()
-            if wait.passed:
-                break
-        raise Unavailable(f"the session ended before it acquired the lock {self.name!r}", "no-session")
+            raise
+        session.on_lost = self._on_lost
+        if token is not None and self._in_use and not session.loss:
+            self._token = token
+            return True
+        session.on_lost = None
+        session.close()
+        return False
 
     def _queue(self, session: Session, wait: Deadline) -> int | None:
         target = f"locks/{escape(self.name)}" + query(session=session.id, permits=self._permits)

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from .._clock import Deadline, backoff
 from .._wire import ServerEvent, duration, escape, read_document, to_json
-from ..errors import Conflict, NotFound
+from ..errors import Conflict, NotFound, Unavailable
 from ..messages import Question
 from .connection import Connection
 from .runtime import sleep
@@ -49,10 +49,17 @@ class Questions:
 
     def result(self, id: str, timeout: float | None = None) -> Question:
         """Waits until the question is closed. Raises `TimeoutError` if it is still open after `timeout` seconds."""
-        wait = Deadline(timeout)
-        while (question := self._once_known("GET", f"questions/{escape(id)}", wait=wait)).is_open:
+        wait, target = Deadline(timeout), f"questions/{escape(id)}"
+        question = self._once_known("GET", target)
+        while question.is_open:
             if wait.passed:
                 raise TimeoutError(f"the question {id} is still open after {timeout} s")
+            try:
+                question = self._once_known("GET", target, wait=wait)
+            except Unavailable:
+                if wait.passed:
+                    raise
+                sleep(wait.left(0.2))
         return question
 
     def cancel(self, id: str) -> Question:
