@@ -78,7 +78,7 @@ class ProgramCommandTest {
         "30, 0, --timing lockstep",
         "30, 0, --timing network --pair-keys",
         "200, 2, --topology hierarchical",
-        "200, 2, --bootstrap elected --timing network"
+        "200, 2, --with bootstrap=elected --timing network"
     })
     void everyCallbackWorksAndNothingDependsOnThreads(int agents, int groups, String swarm) throws IOException {
         String command = "--program #Everything --set dissenters=1 --agents " + agents + " " + swarm;

@@ -251,6 +251,9 @@ final class SwarmOptions {
                 throw usageError("the key " + sides[0].strip() + " is set twice");
             }
         }
+        if ("elected".equals(overrides.get("bootstrap"))) {
+            overrides.putIfAbsent("topology", "hierarchical"); // as --bootstrap implies
+        }
         return overrides;
     }
 
