@@ -1,3 +1,4 @@
+import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from murmur import Client, Event, Query
@@ -39,3 +40,23 @@ def test_a_program_responds_to_queries_and_survives_its_own_errors(clients: list
         assert (reply.id, reply.text) == (server.version().agent, "0.25")
         server.tags.remove(name)
     assert serving.result() is None
+
+
+def test_a_busy_program_skips_the_queries_that_expired_while_they_waited(clients: list[Client], name: str) -> None:
+    asker, server = clients[0], clients[1]
+    received: list[str] = []
+    resume = threading.Event()
+
+    def slow(query: Query) -> str:
+        received.append(query.text)
+        resume.wait(PATIENCE)
+        return "done"
+
+    with ThreadPoolExecutor() as threads, server:
+        threads.submit(server.queries.serve, name, slow)
+        eventually(lambda: asker.queries.ask(name, "first", within=0.3) and received)
+        asker.queries.ask(name, "expires", within=0.3)
+        asker.queries.ask(name, "later", within=1)
+        resume.set()
+        eventually(lambda: asker.queries.ask(name, "fresh", within=0.5).replies)
+    assert "expires" not in received

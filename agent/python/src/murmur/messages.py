@@ -1,8 +1,9 @@
 """What agents send each other: events, queries and questions."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Self
 
+from ._clock import now
 from ._wire import Document, read_bytes
 from .swarm import Coverage
 
@@ -42,6 +43,12 @@ class Query:
     payload: bytes
     owner: str
     timeout: float
+    _received: float = field(default_factory=now, repr=False, compare=False)
+
+    @property
+    def time_left(self) -> float:
+        """The seconds until the asker stops waiting."""
+        return max(0.0, self._received + self.timeout - now())
 
     @property
     def text(self) -> str:

@@ -3,6 +3,7 @@
 import logging
 from collections.abc import Awaitable, Callable, Sequence
 
+from .._clock import now
 from .._wire import ServerEvent, Value, Where, conditions, duration, escape, extend, query, read_document, to_bytes
 from ..errors import MurmurError
 from ..messages import Event, Gap, Query, QueryResult
@@ -71,12 +72,18 @@ class AsyncQueries:
     async def serve(self, name: str, handler: Callable[[Query], Awaitable[Value | None]]) -> None:
         """Responds to one query at a time, until the client is closed.
 
-        A query gets no response if the handler returns `None` or fails. Failures are logged.
+        A query gets no response if the handler returns `None` or fails. Failures are logged. A query that had to
+        wait is skipped if it has less time left than the last one took: under overload, all responses would be late.
         """
+        started = finished = now()
         async with self.listen(name) as queries:
             async for received in queries:
+                if received._received < finished and received.time_left <= finished - started:
+                    continue
+                started = now()
                 try:
                     if (value := await handler(received)) is not None:
                         await self.respond(received, value)
                 except Exception:
                     _log.exception("could not respond to the query %r", name)
+                finished = now()
