@@ -19,7 +19,7 @@ final class Watchers {
     void add(Channel connection) throws ApiException {
         if (open.incrementAndGet() > max) {
             open.decrementAndGet();
-            throw new ApiException(Problem.of(ProblemKind.WATCHERS, "the limit is " + max));
+            throw new ApiException(Problem.of(ProblemKind.WATCHERS, "the limit is " + max + " (api.watchersMax)"));
         }
         connections.add(connection);
         var _ = connection.closeFuture().addListener(closed -> {

@@ -65,7 +65,7 @@ function Sessions({sessions, locks}) {
         Session: ({session}) => mono(session),
         Agent: ({owner}) => nameLink(owner),
         TTL: ({ttlMillis}) => span(ttlMillis),
-        'Locks above': ({session}) => held(session).join(', '),
+        'Listed locks': ({session}) => held(session).join(', '),
       }}/>
       ${all.length > PAGE && html`<p class="faint">The command lists ${number(all.length - PAGE)} more.</p>`}`}<//>
     <${Command} words=${['ledger', 'sessions']}/>

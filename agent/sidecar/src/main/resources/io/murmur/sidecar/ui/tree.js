@@ -50,7 +50,7 @@ function Child({unit: {id, level, zone, leader, leaderName, groups, live, dead},
 function OwnGroup({group: {group, role, nodes, leader, summary}}) {
   return html`<${Card} title="As this agent sees it">
     <${Facts} facts=${{
-      'Group id': mono(group),
+      Id: mono(group),
       Role: role?.replace('_', '-') ?? 'in a group below it',
       Leader: leader ? html`<${AgentLink} ...${leader}/>` : html`<${Badge} text="no leader"/> An election is due.`,
       Deputies: joined(nodes.filter(node => node.id !== leader?.id).map(node => html`<${AgentLink} ...${node}/>`)),
