@@ -48,6 +48,7 @@ public final class DiskStore implements Store, Saver.Source {
     private final OwnerKey owner;
     private final RestoredState restored;
     private final Saver saver;
+    private final DirectoryClaim claim;
 
     // guarded by this
     private final Map<String, byte[]> facts;
@@ -57,8 +58,14 @@ public final class DiskStore implements Store, Saver.Source {
     private @Nullable Supplier<SavedState> agent;
 
     private DiskStore(
-            DataDirectory dataDir, StoreFile file, long contentBytesMax, Duration eraseAfter, Troubles troubles)
+            DataDirectory dataDir,
+            DirectoryClaim claim,
+            StoreFile file,
+            long contentBytesMax,
+            Duration eraseAfter,
+            Troubles troubles)
             throws CorruptException {
+        this.claim = claim;
         Hasher hasher = new Hasher();
         facts = new HashMap<>(file.facts);
         elections = new HashMap<>(file.elections);
@@ -84,10 +91,16 @@ public final class DiskStore implements Store, Saver.Source {
 
     static DiskStore open(DataDirectory dataDir, long contentBytesMax, Duration eraseAfter, Troubles troubles)
             throws StoreException {
-        DiskStore store =
-                withFile(dataDir, file -> new DiskStore(dataDir, file, contentBytesMax, eraseAfter, troubles));
-        store.saver.start();
-        return store;
+        DirectoryClaim claim = DirectoryClaim.of(dataDir.path());
+        try {
+            DiskStore store = withFile(
+                    dataDir, file -> new DiskStore(dataDir, claim, file, contentBytesMax, eraseAfter, troubles));
+            store.saver.start();
+            return store;
+        } catch (StoreException | RuntimeException e) {
+            claim.release();
+            throw e;
+        }
     }
 
     /**
@@ -333,11 +346,19 @@ public final class DiskStore implements Store, Saver.Source {
 
     @Override
     public void close() {
-        saver.stop(true);
+        stop(true);
     }
 
     @Override
     public void abandon() {
-        saver.stop(false);
+        stop(false);
+    }
+
+    private void stop(boolean save) {
+        try {
+            saver.stop(save);
+        } finally {
+            claim.release();
+        }
     }
 }

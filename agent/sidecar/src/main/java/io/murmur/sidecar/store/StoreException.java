@@ -17,7 +17,7 @@ public final class StoreException extends Exception {
 
     /** The kind of failure. */
     public enum Reason {
-        /** Another process has the store open. */
+        /** Another agent has the store open. */
         IN_USE,
         /** The data is damaged, or was written by another program. */
         CORRUPT,
@@ -36,6 +36,10 @@ public final class StoreException extends Exception {
         return new StoreException(Reason.INACCESSIBLE, directory, detail, cause);
     }
 
+    static StoreException inUse(Path directory, @Nullable Throwable cause) {
+        return new StoreException(Reason.IN_USE, directory, "is in use by another agent", cause);
+    }
+
     static StoreException corrupt(Path directory, String detail, @Nullable Throwable cause) {
         return new StoreException(Reason.CORRUPT, directory, "agent.mv is damaged: " + detail + ADVICE, cause);
     }
@@ -43,8 +47,7 @@ public final class StoreException extends Exception {
     /** Translates an MVStore error. */
     static StoreException of(Path directory, MVStoreException e) {
         return switch (e.getErrorCode()) {
-            case DataUtils.ERROR_FILE_LOCKED ->
-                new StoreException(Reason.IN_USE, directory, "is in use by another agent", e);
+            case DataUtils.ERROR_FILE_LOCKED -> inUse(directory, e);
             case DataUtils.ERROR_READING_FAILED, DataUtils.ERROR_WRITING_FAILED ->
                 inaccessible(directory, "cannot be used: " + describe(e), e);
             default -> corrupt(directory, "it cannot be read", e);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
@@ -24,8 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DiskStoreTest {
@@ -129,6 +133,23 @@ class DiskStoreTest {
         }
         Files.writeString(file(), "this is not a store ".repeat(1_000));
         assertRejectedAsDamaged();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aRefusedAttemptInTheSameProcessLeavesTheFileLocked() throws StoreException, IOException {
+        try (DiskStore _ = open()) {
+            assumeTrue(isLocked(), "this system does not list its file locks");
+            assertThrows(StoreException.class, this::open);
+            assertTrue(isLocked());
+        }
+    }
+
+    private boolean isLocked() throws IOException {
+        Path locks = Path.of("/proc/locks");
+        String own = " " + ProcessHandle.current().pid() + " \\w+:\\w+:" + Files.getAttribute(file(), "unix:ino") + " ";
+        return Files.exists(locks)
+                && Pattern.compile(own).matcher(Files.readString(locks)).find();
     }
 
     @Test
