@@ -105,7 +105,7 @@ public interface Context {
 
     // --- leadership and votes --------------------------------------------------------------------------------------
 
-    /** Returns whether this agent holds the leader lease of its group, or of the swarm. A flat swarm has no leaders. */
+    /** Returns whether this agent holds the leader lease of its group, or of the swarm. A flat swarm has no leaders. During and shortly after a long partition, each side can have a leader of the swarm. */
     boolean leads(Scope scope);
 
     /**

@@ -23,6 +23,10 @@ public record SweepPoint(Map<String, String> values, String subject, List<Finish
     /** Ends the name of a number of samples, which is 0 in a run that lacks it. */
     public static final String COUNT = ".count";
 
+    static boolean isTotal(String figure) {
+        return figure.endsWith(SUM) || figure.endsWith(COUNT);
+    }
+
     /** Returns the estimate of each figure that at least one run has. */
     public Map<String, Estimate> estimates() {
         Map<String, List<Double>> figures = new LinkedHashMap<>();
@@ -30,7 +34,7 @@ public record SweepPoint(Map<String, String> values, String subject, List<Finish
                 .forEach((name, value) ->
                         figures.computeIfAbsent(name, _ -> new ArrayList<>()).add(value)));
         figures.forEach((name, values) -> {
-            if (name.endsWith(SUM) || name.endsWith(COUNT)) {
+            if (isTotal(name)) {
                 values.addAll(Collections.nCopies(runs.size() - values.size(), 0.0));
             }
         });

@@ -96,7 +96,7 @@ public final class SweepReport {
         for (int i = 0; i < estimates.size(); i++) {
             SweepPoint point = result.points().get(i);
             Estimate estimate = estimates.get(i).get(figure);
-            String cell = SweepTable.cell(estimate, point.runs().size());
+            String cell = SweepTable.cell(figure, estimate, point.runs().size());
             rows.add(row(point.values().values(), cell, estimate == null ? "" : interval(estimate, scale)));
         }
         body.append("<h2>" + escape(figure) + "</h2>\n");

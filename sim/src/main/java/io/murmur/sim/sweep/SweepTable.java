@@ -88,8 +88,8 @@ public final class SweepTable {
             List<String> row = new ArrayList<>(point.values().values());
             row.add(Integer.toString(point.runs().size()));
             Map<String, Estimate> estimates = point.estimates();
-            figures.forEach(
-                    figure -> row.add(cell(estimates.get(figure), point.runs().size())));
+            figures.forEach(figure ->
+                    row.add(cell(figure, estimates.get(figure), point.runs().size())));
             rows.add(row);
         }
         return rows.stream()
@@ -102,9 +102,9 @@ public final class SweepTable {
         return figures;
     }
 
-    static String cell(@Nullable Estimate estimate, int runs) {
+    static String cell(String figure, @Nullable Estimate estimate, int runs) {
         if (estimate == null) {
-            return runs == 0 ? "" : "never";
+            return runs == 0 ? "" : SweepPoint.isTotal(figure) ? "0" : "never";
         }
         String mean = number(estimate.mean(), estimate);
         String bounds = !estimate.isBounded()

@@ -90,6 +90,16 @@ class SweepTest {
     }
 
     @Test
+    void aTotalThatNoRunOfAPointHasIsZero() {
+        SweepPoint some =
+                new SweepPoint(Map.of("value", "1"), "a", List.of(new FinishedRun("a", 1, Map.of("lost.sum", 6.0))));
+        SweepPoint none = new SweepPoint(Map.of("value", "2"), "b", List.of(new FinishedRun("b", 1, Map.of())));
+        assertEquals(
+                List.of("2", "1", "0"),
+                new SweepTable(List.of(some, none)).rows().getLast());
+    }
+
+    @Test
     void rejectsAFileThatIsNotASweepResult(@TempDir Path directory) throws IOException {
         for (String text : List.of("{\"agents\": 3}", "agents: 3")) {
             Path other = Files.writeString(directory.resolve("other.json"), text);
