@@ -12,7 +12,7 @@ import pytest
 
 import murmur
 from relay import Relay
-from support import PATIENCE, PROJECT, launcher, stopping
+from support import PROJECT, TIMEOUT, launcher, stopping
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ def swarm(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Swarm]:
 def clients(swarm: Swarm) -> Iterator[list[murmur.Client]]:
     """A client of each agent."""
     with contextlib.ExitStack() as stack:
-        yield [stack.enter_context(murmur.Client(api, timeout=PATIENCE)) for api in swarm.apis]
+        yield [stack.enter_context(murmur.Client(api, timeout=TIMEOUT)) for api in swarm.apis]
 
 
 @pytest.fixture
@@ -62,7 +62,7 @@ def anyio_backend() -> str:
 
 @pytest.fixture
 async def aclient(swarm: Swarm) -> AsyncIterator[murmur.AsyncClient]:
-    async with murmur.AsyncClient(swarm.apis[0], timeout=PATIENCE) as client:
+    async with murmur.AsyncClient(swarm.apis[0], timeout=TIMEOUT) as client:
         yield client
 
 
@@ -75,7 +75,7 @@ def relay(swarm: Swarm) -> Iterator[Relay]:
 
 @pytest.fixture
 def relayed(relay: Relay) -> Iterator[murmur.Client]:
-    with murmur.Client(relay.api, timeout=PATIENCE) as client:
+    with murmur.Client(relay.api, timeout=TIMEOUT) as client:
         yield client
 
 

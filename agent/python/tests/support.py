@@ -17,7 +17,7 @@ T = TypeVar("T")
 
 PROJECT = Path(__file__).resolve().parents[1]
 CHECKOUT = PROJECT.parents[1]
-PATIENCE = 60.0
+TIMEOUT = 60.0
 
 
 def launcher() -> list[str]:
@@ -32,7 +32,7 @@ def stopping(process: subprocess.Popen[AnyStr]) -> Iterator[subprocess.Popen[Any
         finally:
             process.terminate()
             with contextlib.suppress(subprocess.TimeoutExpired):
-                process.wait(PATIENCE)
+                process.wait(TIMEOUT)
             process.kill()
 
 
@@ -49,16 +49,16 @@ def lone_agent(**variables: str) -> Iterator[str]:
 
 def eventually(read: Callable[[], T | None]) -> T:
     """Returns the first result that is true."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while not (result := read()):
-        assert time.monotonic() < end, f"still {result!r} after {PATIENCE} s"
+        assert time.monotonic() < end, f"still {result!r} after {TIMEOUT} s"
         time.sleep(0.02)
     return result
 
 
 def first(watch: murmur.Watch[T], matches: Callable[[T], object]) -> T:
     """Returns the first item that matches."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while not matches(item := watch.next(end - time.monotonic())):
         pass
     return item

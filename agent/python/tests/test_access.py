@@ -10,7 +10,7 @@ import pytest
 from conftest import Swarm
 from murmur import AsyncClient, Client, Denied, MurmurError, NotFound, Put
 from relay import Relay
-from support import PATIENCE, first, launcher, lone_agent
+from support import TIMEOUT, first, launcher, lone_agent
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ def test_the_variables_of_the_command_line_configure_a_client(
     monkeypatch.setenv("MURMUR_API", guarded.api)
     monkeypatch.setenv("MURMUR_TOKEN", guarded.writer)
     monkeypatch.setenv("MURMUR_CA", str(guarded.ca))
-    with Client(timeout=PATIENCE) as client, client.entries.watch() as watch:
+    with Client(timeout=TIMEOUT) as client, client.entries.watch() as watch:
         written = client.entries.put("a", "1")
         first(watch, lambda change: change == Put(written))
         assert client.health().ready
@@ -56,24 +56,24 @@ def test_the_variables_of_the_command_line_configure_a_client(
 
 @pytest.mark.anyio
 async def test_a_token_limits_what_a_client_may_do(guarded: Guarded) -> None:
-    async with AsyncClient(guarded.api, token=guarded.reader, ca=guarded.ca, timeout=PATIENCE) as client:
+    async with AsyncClient(guarded.api, token=guarded.reader, ca=guarded.ca, timeout=TIMEOUT) as client:
         assert await client.entries.get("none") is None
         with pytest.raises(Denied) as denied:
             await client.entries.put("a", "1")
     assert (denied.value.kind, denied.value.status) == ("role", 403)
-    async with AsyncClient(guarded.api, ca=guarded.ca, timeout=PATIENCE) as client:
+    async with AsyncClient(guarded.api, ca=guarded.ca, timeout=TIMEOUT) as client:
         with pytest.raises(Denied):
             await client.entries.watch().__aenter__()
 
 
 def test_an_untrusted_certificate_is_not_retried(guarded: Guarded) -> None:
-    with Client(guarded.api, timeout=PATIENCE) as client, pytest.raises(MurmurError, match="MURMUR_CA") as failure:
+    with Client(guarded.api, timeout=TIMEOUT) as client, pytest.raises(MurmurError, match="MURMUR_CA") as failure:
         client.version()
     assert type(failure.value) is MurmurError
 
 
 def test_a_missing_feature_is_not_mistaken_for_a_missing_key(guarded: Guarded) -> None:
-    client = Client(guarded.api, token=guarded.reader, ca=guarded.ca, timeout=PATIENCE)
+    client = Client(guarded.api, token=guarded.reader, ca=guarded.ca, timeout=TIMEOUT)
     with client, pytest.raises(NotFound) as failure:
         client.ledger.get("a")
     assert failure.value.kind == "no-ledger"
@@ -84,7 +84,7 @@ def test_proxy_variables_are_ignored(swarm: Swarm, monkeypatch: pytest.MonkeyPat
         for variable in ("http_proxy", "all_proxy"):
             monkeypatch.setenv(variable, proxy.api)
         monkeypatch.setenv("no_proxy", "")
-        with Client(swarm.apis[0], timeout=PATIENCE) as client:
+        with Client(swarm.apis[0], timeout=TIMEOUT) as client:
             assert client.version().name == swarm.names[0]
         assert not proxy.requests
 

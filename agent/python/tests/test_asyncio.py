@@ -8,13 +8,13 @@ import pytest
 
 from murmur import AsyncClient, LockLost, Put, Query, Snapshot, Transaction
 from relay import Relay
-from support import PATIENCE
+from support import TIMEOUT
 
 pytestmark = pytest.mark.anyio
 
 
 async def until(holds: Callable[[], Awaitable[object]]) -> None:
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT):
         while not await holds():
             await asyncio.sleep(0.02)
 
@@ -73,12 +73,12 @@ async def test_a_lock_is_lost_without_any_heartbeat_noticing(
 
 
 async def test_the_loss_of_a_lock_can_cancel_its_holder(relay: Relay, name: str) -> None:
-    async with AsyncClient(relay.api, timeout=PATIENCE) as client:
+    async with AsyncClient(relay.api, timeout=TIMEOUT) as client:
         work = asyncio.create_task(asyncio.Event().wait())
         lock = await client.lock(name, ttl=2, on_lost=work.cancel).acquire()
         relay.cut()
-        assert await lock.wait_lost(PATIENCE)
-        await asyncio.wait([work], timeout=PATIENCE)
+        assert await lock.wait_lost(TIMEOUT)
+        await asyncio.wait([work], timeout=TIMEOUT)
         assert work.cancelled()
         relay.mend()
 
@@ -90,7 +90,7 @@ async def test_a_cancelled_read_of_a_watch_loses_nothing(aclient: AsyncClient, n
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(anext(watch), 0.01)
         written = await aclient.entries.put(name, "x")
-        assert await watch.next(PATIENCE) == Put(written)
+        assert await watch.next(TIMEOUT) == Put(written)
     assert not [task for task in asyncio.all_tasks() - others if task.get_name().startswith("murmur")]
     assert [entry async for entry in aclient.entries.list(name)] == [written]
 

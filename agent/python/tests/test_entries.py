@@ -2,7 +2,7 @@ import pytest
 
 from murmur import Batch, Client, Conflict, Delete, MurmurError, Put, Snapshot
 from relay import Relay
-from support import PATIENCE, eventually
+from support import TIMEOUT, eventually
 
 ODD_NAMES = [".", "..", "a/../b", "/a//b/", "%2F 100%", "a+b&c=d?e#f", "ü\u2028😀", "x/watch", "tab\tline\n"]
 
@@ -84,7 +84,7 @@ def test_a_watch_delivers_the_state_and_then_each_change(client: Client, name: s
     with client.entries.watch(name) as watch:
         new = client.entries.put(name + "/new", "a\u2028b\u2029c\x85d\re\n\ndata: f\x0b\x1c")
         client.entries.delete(old.key)
-        assert [watch.next(PATIENCE) for _ in range(3)] == [Snapshot([old]), Put(new), Delete(old.key)]
+        assert [watch.next(TIMEOUT) for _ in range(3)] == [Snapshot([old]), Put(new), Delete(old.key)]
 
 
 def test_an_entry_with_a_ttl_expires(client: Client, name: str) -> None:

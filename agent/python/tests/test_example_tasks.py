@@ -16,7 +16,7 @@ import pytest
 import murmur
 import tasks
 from processes import Process, ledger_agents
-from support import PATIENCE, eventually
+from support import TIMEOUT, eventually
 
 COUNT = int(os.environ.get("EXAMPLE_TASKS", "60"))
 # One agent is killed in each wave, so three waves include whichever leads the ledger.
@@ -37,7 +37,7 @@ class Results:
         while len(self.versions) < count:
             for process in self._processes:
                 process.check()
-            assert time.monotonic() - progress < 2 * PATIENCE, f"stuck at {len(self.versions)} of {count} results"
+            assert time.monotonic() - progress < 2 * TIMEOUT, f"stuck at {len(self.versions)} of {count} results"
             with contextlib.suppress(TimeoutError):
                 change = self._watch.next(1)
                 assert not isinstance(change, murmur.Delete)
@@ -62,7 +62,7 @@ def test_each_result_is_recorded_once_while_workers_and_agents_are_killed(tmp_pa
     names = [str(number) for number in range(COUNT)]
     with contextlib.ExitStack() as stack:
         agents = stack.enter_context(ledger_agents(tmp_path))
-        clients = [stack.enter_context(murmur.Client(api, timeout=PATIENCE)) for api in agents]
+        clients = [stack.enter_context(murmur.Client(api, timeout=TIMEOUT)) for api in agents]
         for client in clients:
             retry(client.ledger.get, tasks.FINISHED)
         workers = []
@@ -98,7 +98,7 @@ def test_a_worker_that_lost_its_lock_records_nothing(clients: list[murmur.Client
     def overtaken(task: str) -> str:
         (holder,) = fast.locks.get(tasks.LOCKS + task).holders
         # As if the worker had paused until its session expired.
-        httpx.delete(f"{fast.api}/v1/sessions/{holder.session}?force=true", timeout=PATIENCE, trust_env=False)
+        httpx.delete(f"{fast.api}/v1/sessions/{holder.session}?force=true", timeout=TIMEOUT, trust_env=False)
         tasks.attempt(fast, task, lambda _: "from the new holder")
         return "from the former holder"
 

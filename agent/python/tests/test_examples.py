@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 import murmur
-from support import PATIENCE, PROJECT, eventually, stopping
+from support import PROJECT, TIMEOUT, eventually, stopping
 
 EXAMPLES = PROJECT / "examples"
 
@@ -17,7 +17,7 @@ def run(client: murmur.Client, example: str, *arguments: str, code: int = 0) -> 
         env={**os.environ, "MURMUR_API": client.api},
         capture_output=True,
         text=True,
-        timeout=2 * PATIENCE,
+        timeout=2 * TIMEOUT,
     )
     assert done.returncode == code, done.stdout + done.stderr
     return done.stdout

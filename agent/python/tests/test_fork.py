@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 from conftest import Swarm
-from support import PATIENCE
+from support import TIMEOUT
 
 PROGRAM = """
 import os, sys, murmur
@@ -31,4 +31,4 @@ with murmur.Client(timeout=60) as client:
 
 def test_a_forked_child_gets_its_own_responses_and_leaves_the_lock_to_its_parent(swarm: Swarm, name: str) -> None:
     environment = os.environ | {"MURMUR_API": swarm.apis[0]}
-    subprocess.run([sys.executable, "-c", PROGRAM, name], env=environment, check=True, timeout=3 * PATIENCE)
+    subprocess.run([sys.executable, "-c", PROGRAM, name], env=environment, check=True, timeout=3 * TIMEOUT)

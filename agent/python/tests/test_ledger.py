@@ -2,7 +2,7 @@ import pytest
 
 from murmur import Client, Conflict, Delete, Put, Snapshot, Transaction, TransactionRefused
 from relay import Relay
-from support import PATIENCE, eventually
+from support import TIMEOUT, eventually
 
 
 def test_a_write_is_visible_at_every_agent_at_once(clients: list[Client], name: str) -> None:
@@ -43,10 +43,10 @@ def test_a_watch_resumes_without_loss_or_repetition(client: Client, relayed: Cli
     old = client.ledger.put(name, "1")
     with relayed.ledger.watch(name) as watch:
         before = client.ledger.put(name, "2")
-        assert [watch.next(PATIENCE) for _ in range(2)] == [Snapshot([old]), Put(before)]
+        assert [watch.next(TIMEOUT) for _ in range(2)] == [Snapshot([old]), Put(before)]
         relay.cut()
         eventually(lambda: not watch.connected)
         during = client.ledger.put(name, "3")
         client.ledger.delete(name)
         relay.mend()
-        assert [watch.next(PATIENCE) for _ in range(2)] == [Put(during), Delete(name)]
+        assert [watch.next(TIMEOUT) for _ in range(2)] == [Put(during), Delete(name)]

@@ -6,18 +6,18 @@ import pytest
 
 from murmur import Client, LockHeld, LockLost, LockState, Transaction
 from relay import Relay
-from support import PATIENCE, eventually, first
+from support import TIMEOUT, eventually, first
 
 
 def revoke(client: Client, name: str) -> None:
     (holder,) = client.locks.get(name).holders
     url = f"{client.api}/v1/sessions/{holder.session}?force=true"
-    httpx.delete(url, trust_env=False, timeout=PATIENCE).raise_for_status()
+    httpx.delete(url, trust_env=False, timeout=TIMEOUT).raise_for_status()
 
 
 def test_holders_exclude_each_other_and_get_rising_tokens(clients: list[Client], name: str) -> None:
     def increment(client: Client) -> tuple[int, int]:
-        with client.lock(name, ttl=PATIENCE) as lock:
+        with client.lock(name, ttl=TIMEOUT) as lock:
             count = client.ledger.get(name)
             return int(client.ledger.put(name, str(int(count.text) + 1 if count else 1)).text), lock.token
 
@@ -49,7 +49,7 @@ def test_a_revoked_lock_is_lost_and_its_writes_are_refused(client: Client, name:
         revoke(client, name)
         with pytest.raises(LockLost, match="refused"):
             client.ledger.commit(Transaction().expect_lock(lock).put(name, "late"))
-        assert notified.wait(PATIENCE)
+        assert notified.wait(TIMEOUT)
         assert lock.lost
     assert [key.text for key in client.ledger.list(name)] == ["in time"]
 
@@ -60,10 +60,10 @@ def test_a_holder_whose_agent_hangs_knows_before_its_successor_starts(
     notified = threading.Event()
     stale = relayed.lock(name, ttl=3, on_lost=notified.set).acquire()
     relay.freeze()
-    with client.lock(name, wait=PATIENCE) as successor:
+    with client.lock(name, wait=TIMEOUT) as successor:
         with pytest.raises(LockLost, match="could not be renewed"):
             stale.check()
-        assert notified.wait(PATIENCE)
+        assert notified.wait(TIMEOUT)
         relay.mend()
         stale.release()
         assert [holder.token for holder in client.locks.get(name).holders] == [successor.token]
@@ -88,7 +88,7 @@ def test_a_watch_reports_a_release_that_it_missed(client: Client, relayed: Clien
     lock = client.lock(name + "/a").acquire()
     assert [state.name for state in client.locks.list(name)] == [lock.name]
     with relayed.locks.watch(prefix=name) as watch:
-        assert watch.next(PATIENCE).holders[0].token == lock.token
+        assert watch.next(TIMEOUT).holders[0].token == lock.token
         relay.cut()
         eventually(lambda: not watch.connected)
         lock.release()

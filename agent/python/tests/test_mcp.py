@@ -23,7 +23,7 @@ from conftest import Swarm
 from murmur.mcp.results import LIST_BYTES_MAX, VALUE_CHARS_MAX
 from murmur.mcp.server import SwarmServer
 from murmur.mcp.tasks import CLAIMS_MAX
-from support import PATIENCE, eventually, launcher, lone_agent, stopping
+from support import TIMEOUT, eventually, launcher, lone_agent, stopping
 
 pytestmark = pytest.mark.anyio
 
@@ -57,7 +57,7 @@ class Model:
 
     async def until(self, field: str, tool: str, **arguments: object) -> Any:
         """Repeats a call until a field of its result is true."""
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             while not (result := await self.call(tool, **arguments)).get(field):
                 await asyncio.sleep(0.02)
         return result
@@ -67,7 +67,7 @@ class Model:
 async def spawned(api: str, *options: str, token: str = "") -> AsyncIterator[Model]:
     environment = {"PYTHONPATH": os.environ["PYTHONPATH"], "MURMUR_API": api, "MURMUR_TOKEN": token}
     server = mcp.StdioServerParameters(command=COMMAND[0], args=[*COMMAND[1:], *options], env=environment)
-    async with mcp.Client(server, read_timeout_seconds=2 * PATIENCE) as session:
+    async with mcp.Client(server, read_timeout_seconds=2 * TIMEOUT) as session:
         yield Model(session)
 
 
@@ -204,7 +204,7 @@ def test_a_terminated_server_releases_its_claims(client: murmur.Client, name: st
                 assert "result" in json.loads(server.stdout.readline())
         assert client.locks.get("task/" + name).holders
         server.send_signal(signal.SIGTERM)
-        assert server.wait(PATIENCE) == 0
+        assert server.wait(TIMEOUT) == 0
     assert not client.locks.get("task/" + name).holders
 
 

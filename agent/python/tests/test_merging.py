@@ -1,10 +1,10 @@
 from murmur import Client, Delete, Put, Snapshot
-from support import PATIENCE, eventually, first
+from support import TIMEOUT, eventually, first
 
 
 def test_a_counter_sums_the_additions_of_all_agents(clients: list[Client], name: str) -> None:
     with clients[0].counter(name).watch() as watch:
-        assert watch.next(PATIENCE) == 0
+        assert watch.next(TIMEOUT) == 0
         for client in clients:
             client.counter(name).add(2**53 + 1)
         first(watch, lambda value: value == 5 * (2**53 + 1))
@@ -29,7 +29,7 @@ def test_a_set_is_watched_from_its_elements_on(clients: list[Client], name: str)
     here, there = clients[0].set(name), clients[-1].set(name)
     here.add("a")
     with here.watch() as watch:
-        assert watch.next(PATIENCE) == Snapshot(["a"])
+        assert watch.next(TIMEOUT) == Snapshot(["a"])
         there.add("b")
         first(watch, lambda change: change == Put("b"))
         eventually(lambda: there.contains("a"))
@@ -42,10 +42,10 @@ def test_a_set_is_watched_from_its_elements_on(clients: list[Client], name: str)
 def test_a_map_is_watched_from_its_fields_on(client: Client, name: str) -> None:
     colours = client.map(name)
     with colours.watch() as watch:
-        assert watch.next(PATIENCE) == Snapshot([])
+        assert watch.next(TIMEOUT) == Snapshot([])
         colours.put("sky", "blue")
         (field,) = colours.list()
-        assert (field.text, watch.next(PATIENCE)) == ("blue", Put(field))
+        assert (field.text, watch.next(TIMEOUT)) == ("blue", Put(field))
         colours.remove("sky")
         first(watch, lambda change: change == Delete("sky"))
     assert colours.get("sky") is None

@@ -3,7 +3,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from murmur import Client, Event, Query
 from relay import Relay
-from support import PATIENCE, eventually
+from support import TIMEOUT, eventually
 
 
 def test_events_that_were_sent_while_disconnected_arrive(
@@ -14,7 +14,7 @@ def test_events_that_were_sent_while_disconnected_arrive(
         eventually(lambda: not watch.connected)
         client.events.send(name, b"\xff")
         relay.mend()
-        event = watch.next(PATIENCE)
+        event = watch.next(TIMEOUT)
     assert isinstance(event, Event)
     assert (event.name, event.payload, event.owner) == (name, b"\xff", client.version().agent)
 
@@ -49,7 +49,7 @@ def test_a_busy_program_skips_the_queries_that_expired_while_they_waited(clients
 
     def slow(query: Query) -> str:
         received.append(query.text)
-        resume.wait(PATIENCE)
+        resume.wait(TIMEOUT)
         return "done"
 
     with ThreadPoolExecutor() as threads, server:

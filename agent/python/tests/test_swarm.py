@@ -3,7 +3,7 @@ import pytest
 from conftest import Swarm
 from murmur import Client, Leader, PartialAnswer, Snapshot
 from relay import Relay
-from support import PATIENCE, eventually, first
+from support import TIMEOUT, eventually, first
 
 
 def test_members_are_found_by_their_tags(swarm: Swarm, clients: list[Client], name: str) -> None:
@@ -28,7 +28,7 @@ def test_a_partial_list_raises_unless_it_is_allowed(client: Client) -> None:
 
 def test_a_watch_of_members_starts_with_the_group(client: Client) -> None:
     with client.members.watch() as watch:
-        snapshot = watch.next(PATIENCE)
+        snapshot = watch.next(TIMEOUT)
     assert isinstance(snapshot, Snapshot)
     assert [member.name for member in snapshot.items if member.is_self] == [client.version().name]
 

@@ -6,13 +6,13 @@ import pytest
 from conftest import Swarm
 from murmur import Client, Conflict, Question
 from relay import Relay
-from support import PATIENCE, eventually, first, launcher
+from support import TIMEOUT, eventually, first, launcher
 
 
 def decide(clients: list[Client], question: Question, choice: str) -> Question:
     for voter in clients:
         voter.questions.answer(question.id, choice)
-    return clients[0].questions.result(question.id, PATIENCE)
+    return clients[0].questions.result(question.id, TIMEOUT)
 
 
 def test_every_agent_gets_the_result_with_a_certificate(
@@ -21,7 +21,7 @@ def test_every_agent_gets_the_result_with_a_certificate(
     question = clients[0].questions.ask(name, ["blue", "green"])
     assert question.is_open and list(question.choices) == ["blue", "green"]
     decide(clients, question, "green")
-    assert {client.questions.result(question.id, PATIENCE).choice for client in clients} == {"green"}
+    assert {client.questions.result(question.id, TIMEOUT).choice for client in clients} == {"green"}
     (tmp_path / "certificate").write_text(clients[0].questions.certificate(question.id))
     subprocess.run([*launcher(), "verify", tmp_path / "certificate", "--authority", swarm.authority], check=True)
 
@@ -35,7 +35,7 @@ def test_a_vote_is_final_and_survives_a_lost_response(relayed: Client, relay: Re
     with pytest.raises(TimeoutError):
         relayed.questions.result(question.id, 0.05)
     relayed.questions.cancel(question.id)
-    assert relayed.questions.result(question.id, PATIENCE).status == "cancelled"
+    assert relayed.questions.result(question.id, TIMEOUT).status == "cancelled"
 
 
 def test_a_watch_reports_results_that_it_missed(

@@ -7,35 +7,35 @@ import pytest
 from murmur import Batch, Client, Gap, MurmurError, Put, Snapshot
 from murmur._wire import EventParser, ServerEvent
 from relay import Relay
-from support import PATIENCE, eventually, first, lone_agent
+from support import TIMEOUT, eventually, first, lone_agent
 
 
 def test_a_watch_resumes_after_a_broken_connection(client: Client, relayed: Client, relay: Relay, name: str) -> None:
     with relayed.entries.watch(name) as watch:
-        assert watch.next(PATIENCE) == Snapshot([])
+        assert watch.next(TIMEOUT) == Snapshot([])
         for value in "12":
             eventually(lambda: watch.connected)
             relay.cut()
             eventually(lambda: not watch.connected)
             missed = client.entries.put(name, value)
             relay.mend()
-            assert watch.next(PATIENCE) == Put(missed)
+            assert watch.next(TIMEOUT) == Put(missed)
 
 
 def test_watches_report_what_a_restart_has_lost(tmp_path_factory: pytest.TempPathFactory) -> None:
     # A Unix socket is an address that no other process can take during the restart.
     socket: Path = tmp_path_factory.mktemp("api") / "s"
-    with Client(f"unix:{socket}", timeout=PATIENCE) as client:
+    with Client(f"unix:{socket}", timeout=TIMEOUT) as client:
         with lone_agent(MURMUR_API_SOCKET=str(socket)):
-            client.wait_ready(PATIENCE)
+            client.wait_ready(TIMEOUT)
             forgotten = client.entries.put("a", "1")
             entries, events = client.entries.watch().__enter__(), client.events.watch().__enter__()
-            assert entries.next(PATIENCE) == Snapshot([forgotten])
+            assert entries.next(TIMEOUT) == Snapshot([forgotten])
         with lone_agent(MURMUR_API_SOCKET=str(socket)):
             assert first(entries, lambda change: isinstance(change, Snapshot)) == Snapshot([])
-            assert isinstance(events.next(PATIENCE), Gap)
+            assert isinstance(events.next(TIMEOUT), Gap)
             written = client.entries.put("b", "2")
-            assert entries.next(PATIENCE) == Put(written)
+            assert entries.next(TIMEOUT) == Put(written)
 
 
 def test_a_slow_reader_misses_nothing(client: Client, name: str) -> None:
@@ -47,17 +47,17 @@ def test_a_slow_reader_misses_nothing(client: Client, name: str) -> None:
             for key in keys[start : start + 100]:
                 batch.put(key, "x")
             entries.commit(batch)
-        changes = [watch.next(PATIENCE) for _ in range(len(keys) + 1)]
+        changes = [watch.next(TIMEOUT) for _ in range(len(keys) + 1)]
     assert sorted(change.item.key for change in changes if isinstance(change, Put)) == keys
 
 
 def test_a_timeout_leaves_the_watch_open(client: Client, name: str) -> None:
     with client.counter(name).watch() as watch:
-        assert watch.next(PATIENCE) == 0
+        assert watch.next(TIMEOUT) == 0
         with pytest.raises(TimeoutError):
             watch.next(0.01)
         client.counter(name).add()
-        assert watch.next(PATIENCE) == 1
+        assert watch.next(TIMEOUT) == 1
 
 
 def test_closing_the_client_ends_its_loops_and_threads(client: Client, name: str) -> None:
@@ -65,7 +65,7 @@ def test_closing_the_client_ends_its_loops_and_threads(client: Client, name: str
     with ThreadPoolExecutor() as threads, client.events.watch(name) as watch:
         loop = threads.submit(list, watch)
         client.close()
-        assert loop.result(PATIENCE) == []
+        assert loop.result(TIMEOUT) == []
     eventually(lambda: set(threading.enumerate()) <= others)
     with pytest.raises(MurmurError, match="closed"):
         client.version()

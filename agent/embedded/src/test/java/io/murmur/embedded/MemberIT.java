@@ -57,7 +57,7 @@ class MemberIT {
 
         @Override
         public void onStart(Context agent) {
-            agent.watch("work/");
+            agent.watch("task/");
         }
 
         @Override
@@ -144,12 +144,12 @@ class MemberIT {
 
     @Test
     void entriesPassInBothDirections() throws Exception {
-        await(() -> api("PUT", "/v1/entries/work/in", "sidecar").statusCode() < 300);
-        awaitCall("work/in=sidecar");
-        await(() -> voters.getLast().call(agent -> agent.put("work/out", "ben")));
-        await(() -> api("GET", "/v1/entries/work/out", "").body(), body -> body.contains("ben"));
-        await(() -> voters.getLast().call(agent -> agent.get("work/in") != null && agent.delete("work/in")));
-        awaitCall("work/in=null");
+        await(() -> api("PUT", "/v1/entries/task/in", "sidecar").statusCode() < 300);
+        awaitCall("task/in=sidecar");
+        await(() -> voters.getLast().call(agent -> agent.put("task/out", "ben")));
+        await(() -> api("GET", "/v1/entries/task/out", "").body(), body -> body.contains("ben"));
+        await(() -> voters.getLast().call(agent -> agent.get("task/in") != null && agent.delete("task/in")));
+        awaitCall("task/in=null");
     }
 
     @Test
