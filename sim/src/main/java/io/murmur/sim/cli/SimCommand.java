@@ -102,6 +102,12 @@ public final class SimCommand implements Callable<Integer> {
     @Nullable
     Path json;
 
+    @Option(
+            names = "--heap",
+            description = "Measures the heap per agent, which is printed for 10,000 agents or more. --json and --report"
+                    + " imply it, unless the scenario has operations.")
+    boolean heap;
+
     @Mixin
     SnapshotOptions snapshots = new SnapshotOptions();
 
@@ -235,7 +241,7 @@ public final class SimCommand implements Callable<Integer> {
             for (int run = 0; run < runs; run++) {
                 long seed = swarm.seed(chosen) + run;
                 try {
-                    report.add(play(chosen, swarm.options(seed)));
+                    report.add(play(chosen, options(chosen, seed)));
                 } catch (ProgramHungException hung) {
                     report.finish();
                     throw hung.withReplay(request.command(seed));
@@ -253,6 +259,13 @@ public final class SimCommand implements Callable<Integer> {
         } finally {
             unhook(interrupted);
         }
+    }
+
+    private Options options(Scenario chosen, long seed) {
+        boolean writesResult = json != null || records.report != null;
+        // a full collection takes longer than an operation
+        boolean measures = heap || (writesResult && chosen.operations().isEmpty());
+        return measures ? swarm.options(seed).measuringHeap() : swarm.options(seed);
     }
 
     private void open(RecordingOptions recorded, RunRequest request) {
@@ -315,6 +328,9 @@ public final class SimCommand implements Callable<Integer> {
         }
         if (records.any() != null || snapshots.save != null) {
             return records.any() == null ? "--save" : records.any();
+        }
+        if (heap) {
+            return "--heap";
         }
         if (swarm.chaos != null || shrink.file != null) {
             return swarm.chaos != null ? "--chaos" : "--shrink";

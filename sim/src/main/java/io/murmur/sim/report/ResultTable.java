@@ -54,7 +54,7 @@ public final class ResultTable {
                     number(result.greetingsPerAgent()),
                     whole(result.greetingBytesPerAgent()) + " bytes; included above");
         }
-        if (result.heapBytesPerAgent() > 0 && result.agents() >= HEAP_AGENTS_MIN) {
+        if (result.options().measuresHeap() && result.agents() >= HEAP_AGENTS_MIN) {
             String mail = "plus up to " + whole(result.mailBytesPerAgent()) + " for datagrams in flight";
             row("heap bytes per agent", whole(result.heapBytesPerAgent()), mail);
         }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param greetingsPerAgent how many of those datagrams were greetings, which establish pair keys
  * @param greetingBytesPerAgent their size
  * @param heapBytesPerAgent the heap used by agents, their state, rosters and timers: live heap after a final
- *     collection, less the heap before the swarm was created and the buffers for datagrams in flight; 0 if the
- *     scenario has operations
+ *     collection, less the heap before the swarm was created and the buffers for datagrams in flight; 0 if it was
+ *     not measured
  * @param mailBytesPerAgent the peak size of the buffers for datagrams in flight
  * @param events the number of inputs processed: datagrams, timers and commands
  * @param cpuNanosPerEvent CPU time of all threads per input, including spinning at barriers

@@ -169,7 +169,7 @@ public final class Simulation {
             RunObserver observer,
             Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
-        long heap = heap();
+        long heap = options.measuresHeap() ? heap() : 0;
         UpdateTracker tracker = new UpdateTracker(isCounted(scenario), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
@@ -191,7 +191,7 @@ public final class Simulation {
     public static Result resume(
             SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
-        long heap = heap();
+        long heap = options.measuresHeap() ? heap() : 0;
         OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
         ObjectGraph graph = Swarm.graph();
         try (Input from = saved.content(graph)) {
@@ -359,8 +359,7 @@ public final class Simulation {
         checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
-        boolean collects = scenario.operations().isEmpty(); // a full collection takes longer than a question
-        double heapBytes = collects ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
+        double heapBytes = options.measuresHeap() ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
         if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
             checkers.check(view);
         }
