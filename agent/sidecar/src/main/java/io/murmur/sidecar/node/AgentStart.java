@@ -1,7 +1,6 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
-import io.murmur.config.Config.Seals;
 import io.murmur.config.Config.Signatures;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.Identity;
@@ -76,7 +75,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     }
 
     private Signer signer() {
-        return config.security().seals() == Seals.BATCH ? new BatchSigner(store.owner()) : store.owner();
+        return config.security().sharesSeals() ? new BatchSigner(store.owner()) : store.owner();
     }
 
     /**
