@@ -33,6 +33,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -261,8 +262,8 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     }
 
     @Override
-    public boolean intercepts(DatagramReader datagram, Address from) {
-        return bridge != null && bridge.receive(datagram, from);
+    public boolean intercepts(DatagramReader datagram, Endpoint from) {
+        return bridge != null && bridge.receive(datagram, from.address());
     }
 
     @Override
@@ -277,7 +278,8 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     }
 
     @Override
-    public void receive(Bytes body, DatagramReader datagram, Reply reply) {
+    public void receive(int index, DatagramReader datagram, Reply reply) {
+        Bytes body = datagram.body(index);
         if (body.first() != Family.GATHER
                 && body.first() != Family.INDEX
                 && body.first() != Family.CENSUS

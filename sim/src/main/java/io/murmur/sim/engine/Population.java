@@ -3,6 +3,7 @@ package io.murmur.sim.engine;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -78,5 +79,25 @@ public final class Population {
      */
     public static int indexOf(Address address) {
         return (int) address.low();
+    }
+
+    /** The sender of the datagram that is being delivered. It is reused, so that a delivery allocates no address. */
+    static final class Sender implements Endpoint {
+        private int index;
+
+        Sender of(int agent) {
+            index = agent;
+            return this;
+        }
+
+        @Override
+        public Address address() {
+            return Population.address(index);
+        }
+
+        /** Returns the agent index of a destination. */
+        static int indexOf(Endpoint to) {
+            return to instanceof Sender sender ? sender.index : Population.indexOf(to.address());
+        }
     }
 }

@@ -7,7 +7,7 @@ import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -46,6 +46,7 @@ final class Shard implements ShardPrograms.Shard {
     private final int[] bytesSent;
     private final Outbox outbox;
     private final DatagramWriter writer = new DatagramWriter();
+    private final Population.Sender source = new Population.Sender();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
     private TimingWheel timers = new TimingWheel();
@@ -330,7 +331,7 @@ final class Shard implements ShardPrograms.Shard {
         if (interceptor != null) {
             interceptor.onReceive(new Interceptor.Port(this, agent), Population.address(sender), bytes, offset, length);
         }
-        agent.receive(now, Population.address(sender), sentMillis, bytes, offset, length);
+        agent.receive(now, source.of(sender), sentMillis, bytes, offset, length);
         settleProgram();
     }
 
@@ -399,31 +400,31 @@ final class Shard implements ShardPrograms.Shard {
     // --- outputs ----------------------------------------------------------------------------------------------------
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         writer.lend(scratch, 0, DATAGRAM_BYTES_MAX);
         return writer;
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
+    public void send(Endpoint to, DatagramWriter datagram) {
         bytesSent[current] += datagram.length();
         Interceptor interceptor = interceptors == null ? null : interceptors[current];
         if (interceptor == null) {
             transmit(to, datagram);
         } else {
-            interceptor.onSend(new Interceptor.Port(this, currentAgent()), to, datagram);
+            interceptor.onSend(new Interceptor.Port(this, currentAgent()), to.address(), datagram);
         }
     }
 
     /** Passes a datagram of the current agent to the network. */
-    void transmit(Address to, DatagramWriter datagram) {
+    void transmit(Endpoint to, DatagramWriter datagram) {
         counters.sent++;
         counters.families[DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length())]++;
         counters.bytesSent += datagram.length();
         if (datagrams != null) {
             datagrams.sent(current(), datagram.length());
         }
-        int receiver = Population.indexOf(to);
+        int receiver = Population.Sender.indexOf(to);
         if (receiver >= 0 && receiver < layout.agents()) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());

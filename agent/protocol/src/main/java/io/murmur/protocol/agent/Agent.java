@@ -20,7 +20,7 @@ import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -31,9 +31,9 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Malformed;
-import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +105,7 @@ public final class Agent {
     }
 
     /** Handles a datagram that carries no timestamp. */
-    public void receive(long nowNanos, Address from, byte[] bytes, int offset, int length) {
+    public void receive(long nowNanos, Endpoint from, byte[] bytes, int offset, int length) {
         receive(nowNanos, from, NO_TIMESTAMP, bytes, offset, length);
     }
 
@@ -114,20 +114,20 @@ public final class Agent {
      *
      * @param sentMillis the sender's wall clock in Unix milliseconds, or {@link #NO_TIMESTAMP}
      */
-    public void receive(long nowNanos, Address from, long sentMillis, byte[] bytes, int offset, int length) {
+    public void receive(long nowNanos, Endpoint from, long sentMillis, byte[] bytes, int offset, int length) {
         local.now(nowNanos);
         DatagramReader datagram = local.tools().reader();
         Malformed malformed = datagram.read(bytes, offset, length);
         if (malformed != null) {
-            local.observe(new Event.DatagramRejected(from, malformed));
+            local.observe(new Event.DatagramRejected(from.address(), malformed));
         } else if (datagram.sender() == local.id()) {
             if (!local.lifecycle().leaving()) {
-                membership.onOwnId(datagram, from);
+                membership.onOwnId(datagram, from.address());
                 followUp();
             }
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
             if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX) {
-                local.clockSkew().onTimestamp(datagram.sender(), from, sentMillis);
+                local.clockSkew().onTimestamp(datagram.sender(), from.address(), sentMillis);
                 writes.repairVersions();
             }
             if (isJoinResponse(datagram) && extension.mayEnter(datagram.group())) {
@@ -165,7 +165,7 @@ public final class Agent {
 
     /** Returns whether this agent is waiting for a group and the datagram is a join response. */
     private boolean isJoinResponse(DatagramReader datagram) {
-        return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && listsMembers(datagram);
+        return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && datagram.contains(DatagramLayout.KNOWN);
     }
 
     /** Enters the group that responded, and announces this agent to its members. */
@@ -177,16 +177,6 @@ public final class Agent {
             local.state(local.state().carried());
         }
         local.claim(local.self());
-    }
-
-    private static boolean listsMembers(DatagramReader datagram) {
-        List<Message> messages = datagram.messages();
-        for (int i = 0; i < messages.size(); i++) {
-            if (messages.get(i) instanceof Message.Known) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**

@@ -5,8 +5,9 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.membership.Membership;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
@@ -28,7 +29,7 @@ final class DatagramHandler {
      * Applies claims and entries first, because the other messages depend on them. Handles a digest last, so that the
      * response reflects the merged state.
      */
-    void handle(DatagramReader datagram, Address from) {
+    void handle(DatagramReader datagram, Endpoint from) {
         if (extension.intercepts(datagram, from)) {
             return;
         }
@@ -39,21 +40,20 @@ final class DatagramHandler {
         }
         if (datagram.hasUpdates()) {
             if (isOfOwnGroup(datagram)) {
-                membership.applyClaims(datagram, from);
+                membership.applyClaims(datagram, from.address());
             }
             gossip.merger().mergeReceived(datagram, reply);
         }
-        Message.Digest digest = null;
+        int digest = -1;
         for (int i = 0; i < datagram.size(); i++) {
-            Message message = datagram.message(i);
-            if (message instanceof Message.Digest opened) {
-                digest = opened;
+            if (datagram.kind(i) == DatagramLayout.DIGEST) {
+                digest = i;
             } else {
-                handle(message, datagram, reply);
+                handle(i, datagram, reply);
             }
         }
-        if (digest != null) {
-            gossip.onDigest(digest, reply, datagram);
+        if (digest >= 0) {
+            gossip.onDigest(datagram.number(digest), reply, datagram);
             compareRosters(datagram, reply);
         }
         reply.flush();
@@ -64,21 +64,35 @@ final class DatagramHandler {
         return datagram.group() == local.group() && (local.group() != 0 || !extension.formsGroups());
     }
 
+    /** Handles the frequent messages, which are read in place. */
+    private void handle(int index, DatagramReader datagram, Reply reply) {
+        switch (datagram.kind(index)) {
+            case DatagramLayout.SAME -> {
+                gossip.onSame(datagram.number(index), reply, datagram);
+                compareRosters(datagram, reply);
+            }
+            case DatagramLayout.DIFFERS -> {
+                gossip.onDiffers(datagram.number(index), reply, datagram);
+                compareRosters(datagram, reply);
+            }
+            case DatagramLayout.OFFER -> gossip.repair().offer(datagram.offer(index), reply);
+            case DatagramLayout.PING -> {
+                membership.onPing(datagram.number(index), datagram.target(index), datagram, reply);
+                compareDigests(datagram, reply);
+            }
+            case DatagramLayout.ACK -> {
+                reply.flush();
+                membership.onAck(datagram.number(index), datagram.sender());
+                compareDigests(datagram, reply);
+            }
+            case DatagramLayout.EXTENSION -> extension.receive(index, datagram, reply);
+            default -> handle(datagram.message(index), datagram, reply);
+        }
+    }
+
     private void handle(Message message, DatagramReader datagram, Reply reply) {
         switch (message) {
-            case Message.Digest last -> throw new IllegalStateException("digests are handled last: " + last);
-            case Message.Push applied -> {}
-            case Message.Update applied -> {}
-            case Message.Known applied -> {}
-            case Message.Same same -> {
-                gossip.onSame(same, reply, datagram);
-                compareRosters(datagram, reply);
-            }
-            case Message.Differs differs -> {
-                gossip.onDiffers(differs, reply, datagram);
-                compareRosters(datagram, reply);
-            }
-            case Message.Offer offer -> gossip.repair().offer(offer, reply);
+            case Message.Push _, Message.Update _, Message.Known _ -> {} // already applied
             case Message.Want want -> gossip.repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> gossip.onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> gossip.repair().nodes(nodes, reply, datagram);
@@ -95,18 +109,15 @@ final class DatagramHandler {
                     membership.rosters().compare(rosters, reply);
                 }
             }
-            case Message.Ping ping -> {
-                membership.onPing(ping, datagram, reply);
-                compareDigests(datagram, reply);
-            }
-            case Message.Ack ack -> {
-                reply.flush();
-                membership.onAck(ack, datagram.sender());
-                compareDigests(datagram, reply);
-            }
             case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
             case Message.PingRequest request -> membership.onPingRequest(request, datagram.sender(), reply);
-            case Message.Extension extended -> extension.receive(extended.body(), datagram, reply);
+            case Message.Digest _,
+                    Message.Same _,
+                    Message.Differs _,
+                    Message.Offer _,
+                    Message.Ping _,
+                    Message.Ack _,
+                    Message.Extension _ -> throw new IllegalStateException("is read in place: " + message);
         }
     }
 

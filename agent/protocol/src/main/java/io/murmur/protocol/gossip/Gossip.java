@@ -312,11 +312,11 @@ public final class Gossip {
     }
 
     /** Responds to a digest, after the rest of its datagram has been handled. Compares only the shared scope. */
-    public void onDigest(Message.Digest message, Reply reply, DatagramReader header) {
+    public void onDigest(int exchange, Reply reply, DatagramReader header) {
         boolean same = header.rootIs(local.root(reply.reach()));
         Agreement agreement = same ? Agreement.SAME : Agreement.DIFFERENT;
-        local.host().digestHandled(message.exchange(), header.sender(), agreement);
-        reply.compared(message.exchange(), same);
+        local.host().digestHandled(exchange, header.sender(), agreement);
+        reply.compared(exchange, same);
         compared(same, header.sender(), reply.reach());
         if (!same) {
             sendDelta(reply, header, false);
@@ -324,18 +324,16 @@ public final class Gossip {
     }
 
     /** Handles the response that the roots match. */
-    public void onSame(Message.Same message, Reply reply, DatagramReader header) {
-        if (!watermarks.onResponse(message.exchange(), header, reply)
-                && close(message.exchange(), header.sender(), Agreement.SAME)) {
+    public void onSame(int exchange, Reply reply, DatagramReader header) {
+        if (!watermarks.onResponse(exchange, header, reply) && close(exchange, header.sender(), Agreement.SAME)) {
             compared(true, header.sender(), reply.reach());
             watermarks.onSame(header, reply.reach());
         }
     }
 
     /** Handles the response that the roots differ. Any entries in the same datagram are already merged. */
-    public void onDiffers(Message.Differs message, Reply reply, DatagramReader header) {
-        if (watermarks.onResponse(message.exchange(), header, reply)
-                || !close(message.exchange(), header.sender(), Agreement.DIFFERENT)) {
+    public void onDiffers(int exchange, Reply reply, DatagramReader header) {
+        if (watermarks.onResponse(exchange, header, reply) || !close(exchange, header.sender(), Agreement.DIFFERENT)) {
             return;
         }
         boolean sameGroup = reply.reach() == Scope.GROUP;

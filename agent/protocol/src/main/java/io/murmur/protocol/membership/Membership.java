@@ -324,9 +324,9 @@ public final class Membership implements Piggyback {
      * Acknowledges a ping. If it came from an address other than the member's, there is either a NAT in between or a
      * duplicate identity. The member is notified, at a limited rate, so that it can find out which.
      */
-    public void onPing(Message.Ping message, DatagramReader datagram, Reply reply) {
-        if (message.target() == local.id()) {
-            prober.acknowledge(message, datagram, reply);
+    public void onPing(int sequence, long target, DatagramReader datagram, Reply reply) {
+        if (target == local.id()) {
+            prober.acknowledge(sequence, datagram, reply);
         }
         Member current = local.roster().find(datagram.sender());
         if (current != null && !current.address().equals(reply.to())) {
@@ -336,8 +336,8 @@ public final class Membership implements Piggyback {
     }
 
     /** Handles an ack, after the claims in its datagram. */
-    public void onAck(Message.Ack message, long sender) {
-        Check check = prober.onAck(message, sender);
+    public void onAck(int sequence, long sender) {
+        Check check = prober.onAck(sequence, sender);
         if (check != null) {
             verifier().onAck(check, sender == check.claim.id());
         }

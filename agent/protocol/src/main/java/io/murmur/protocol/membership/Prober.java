@@ -160,15 +160,11 @@ public final class Prober {
     }
 
     /** Acknowledges a ping, and confirms or refutes any claim about this agent that came with it. */
-    void acknowledge(Message.Ping ping, DatagramReader datagram, Reply reply) {
-        if (datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
+    void acknowledge(int number, DatagramReader datagram, Reply reply) {
+        if (datagram.hasUpdates() && datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
             reply.add(new Message.Update(local.self(), local.id()));
         }
-        if (usesReserve(datagram.sender())) {
-            reply.addUrgent(new Message.Ack(ping.sequence()));
-        } else {
-            reply.add(new Message.Ack(ping.sequence()));
-        }
+        reply.ack(number, usesReserve(datagram.sender()));
     }
 
     private boolean hasClaimAboutSelf(DatagramReader datagram) {
@@ -228,14 +224,16 @@ public final class Prober {
     private void ping(Probe probe, @Nullable Member current) {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
-        datagram.write(new Message.Ping(probe.sequence, probe.target.id()));
+        datagram.ping(probe.sequence, probe.target.id());
         if (probe.check != null) {
             datagram.update(probe.check.carried, local.id());
         } else if (current != null && current.status() == Status.SUSPECT) {
             datagram.update(current, local.id());
         }
         claims.fill(datagram, datagram.capacity());
-        discovery.piggybackDead(datagram::write);
+        if (local.roster().dead() > 0) {
+            discovery.piggybackDead(datagram::write);
+        }
         probe.throttled |= !send(probe, to, datagram);
     }
 
@@ -311,8 +309,8 @@ public final class Prober {
 
     /** Handles an ack from the target or from one of the relays. Returns the check that it ends, or null. */
     @Nullable
-    Check onAck(Message.Ack message, long sender) {
-        Probe probe = find(message.sequence());
+    Check onAck(int number, long sender) {
+        Probe probe = find(number);
         if (probe == null || (sender != probe.target.id() && probe.relayIndex(sender) < 0)) {
             return null;
         }

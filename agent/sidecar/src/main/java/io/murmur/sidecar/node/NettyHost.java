@@ -17,6 +17,7 @@ import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
@@ -364,14 +365,14 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     // --- outputs ---------------------------------------------------------------------------------------------------
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         writer.lend(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
         return writer;
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
-        channel.send(to, datagram.bytes(), datagram.offset(), datagram.length());
+    public void send(Endpoint to, DatagramWriter datagram) {
+        channel.send(to.address(), datagram.bytes(), datagram.offset(), datagram.length());
     }
 
     private boolean transmit(InetSocketAddress to, byte[] bytes, int offset, int length) {
