@@ -162,7 +162,7 @@ public final class Election {
      */
     public void members(long nowNanos, Ids wanted) {
         context.nowNanos = nowNanos;
-        context.wanted = wanted;
+        context.want(wanted);
         context.role().onMembersChanged();
     }
 

@@ -61,7 +61,7 @@ final class ElectionGuard {
                 isAuthentic(from, transfer) || reject(from, transfer, ElectionRejection.NOT_THE_LEADER);
             case ElectionMessage.Removal removal -> admits(from, removal);
             case ElectionMessage.HeartbeatRequest _ -> mayServe(from);
-            case ElectionMessage.LeaderRequest _ -> !context.queue.isBusy() && mayServe(from);
+            case ElectionMessage.LeaderRequest _ -> !context.isBusy() && mayServe(from);
             case ElectionMessage.LeaderResponse response -> onResponse(from, response);
             default -> true;
         };
@@ -70,7 +70,7 @@ final class ElectionGuard {
 
     private @Nullable Heartbeat admit(long from, Heartbeat heartbeat) {
         if (heartbeat.term() < context.term()) { // rejected later, with a response
-            return !context.queue.isBusy() && mayServe(from) ? heartbeat : null;
+            return !context.isBusy() && mayServe(from) ? heartbeat : null;
         }
         if (context.role() instanceof Leader leader) {
             if (leader.acts(context.nowNanos)) {
@@ -219,7 +219,7 @@ final class ElectionGuard {
         // a flood of requests must not displace heartbeats and acknowledgements
         boolean led = context.role() instanceof Leader
                 || lease.holds(context.followed.leader(), context.nowNanos + context.settings.heartbeatNanos());
-        return !led || (!context.queue.isBusy() && mayServe(from)) || reject(from, request, ElectionRejection.LEASE);
+        return !led || (!context.isBusy() && mayServe(from)) || reject(from, request, ElectionRejection.LEASE);
     }
 
     /** Returns whether this member has just joined or restarted, and a leader's first heartbeat may be on its way. */
