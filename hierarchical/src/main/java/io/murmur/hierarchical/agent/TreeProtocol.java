@@ -38,11 +38,11 @@ final class TreeProtocol {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
-    private final SenderChecks checks;
     private final GroupMoves moves;
-    private final DirectorySync sync;
-    private final Summaries summaries;
     private final Reports reports;
+    /** Null until this agent receives an order or an address list. */
+    private @Nullable SenderChecks checks;
+
     /** Null until this agent leads a group or receives an order. */
     private @Nullable ReshapeOrders orders;
     /** Null until this agent leads a separate tree or receives a discovery message. */
@@ -60,11 +60,8 @@ final class TreeProtocol {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
-        this.checks = new SenderChecks(local, groups);
         this.moves = moves;
-        this.sync = new DirectorySync(local, groups, settings);
-        this.summaries = new Summaries(local, groups, settings);
-        this.reports = new Reports(local, settings, groups, sync, summaries);
+        this.reports = new Reports(local, settings, groups);
     }
 
     /**
@@ -93,7 +90,7 @@ final class TreeProtocol {
             SeedHints.tick(local, groups.tree(), reports.reach(), moves.seeds(), settings.formation());
         }
         groups.updateMembers();
-        summaries.tick();
+        reports.tick();
         if (reports.reach() >= 0) {
             new LongLinkSchedule(local, groups.tree()).tick(settings.formation().reportNanos(), streaming);
         }
@@ -128,10 +125,10 @@ final class TreeProtocol {
         switch (message) {
             case TreeMessage.Report report -> onReport(report, from, reply);
             case TreeMessage.Above above -> reports.onAbove(above, from, reply);
-            case TreeMessage.Index index -> sync.onIndex(index, from, reply);
-            case TreeMessage.Absent absent -> sync.onAbsent(absent, from);
-            case TreeMessage.Lookup lookup -> sync.onLookup(lookup, reply);
-            case TreeMessage.Listing listing -> sync.onListing(listing, from);
+            case TreeMessage.Index index -> directories().onIndex(index, from, reply);
+            case TreeMessage.Absent absent -> directories().onAbsent(absent, from);
+            case TreeMessage.Lookup lookup -> directories().onLookup(lookup, reply);
+            case TreeMessage.Listing listing -> directories().onListing(listing, from);
             case TreeMessage.Inquiry inquiry -> onInquiry(inquiry, from, reply);
             case TreeMessage.Left left -> accepts(moves.onLeft(left, from), from);
             case TreeMessage.Split founding -> onSplit(founding, from);
@@ -182,14 +179,14 @@ final class TreeProtocol {
     /** Handles an order to split one of this agent's groups. */
     private void onSplit(TreeMessage.Split founding, long from) {
         if (!hasLeftDissolved(founding.group())
-                && accepts(checks.validate(founding, from), from)
-                && checks.authorise(founding, from) instanceof TreeMessage.Split order) {
+                && accepts(checks().validate(founding, from), from)
+                && checks().authorise(founding, from) instanceof TreeMessage.Split order) {
             orders().receive(order);
         }
     }
 
     private void onAddressList(TreeMessage.AddressList addresses, long from) {
-        if (accepts(checks.validate(addresses, from), from)) {
+        if (accepts(checks().validate(addresses, from), from)) {
             groups.addresses().learn(addresses);
         }
     }
@@ -207,13 +204,13 @@ final class TreeProtocol {
      */
     private void onMerge(TreeMessage.Merge merger, long from) {
         boolean stays = local.lifecycle().leaving() && merger.group() == local.group();
-        if (stays || hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
+        if (stays || hasLeftDissolved(merger.group()) || !accepts(checks().validate(merger, from), from)) {
             return;
         }
         LocalGroup membership = groups.of(merger.group());
-        if (membership != null && checks.isParentLeader(membership, from)) {
+        if (membership != null && checks().isParentLeader(membership, from)) {
             orders().merge(membership, merger.into());
-        } else if (checks.authorise(merger, from) instanceof TreeMessage.Merge order) {
+        } else if (checks().authorise(merger, from) instanceof TreeMessage.Merge order) {
             orders().receive(order);
         }
     }
@@ -249,23 +246,30 @@ final class TreeProtocol {
         return orders != null && orders.isDissolved(group) && groups.of(group) == null;
     }
 
+    private SenderChecks checks() {
+        if (checks == null) {
+            checks = new SenderChecks(local, groups);
+        }
+        return checks;
+    }
+
     private ReshapeOrders orders() {
         if (orders == null) {
-            orders = new ReshapeOrders(local, settings, groups, moves, summaries);
+            orders = new ReshapeOrders(local, settings, groups, moves, summaries());
         }
         return orders;
     }
 
     private LeaderDuties duties() {
         if (duties == null) {
-            duties = new LeaderDuties(local, settings, groups, sync.leaderDirectory(), summaries, orders());
+            duties = new LeaderDuties(local, settings, groups, directories().leaderDirectory(), summaries(), orders());
         }
         return duties;
     }
 
     TopProtocol top() {
         if (top == null) {
-            top = new TopProtocol(local, settings, groups, summaries);
+            top = new TopProtocol(local, settings, groups, summaries());
         }
         return top;
     }
@@ -301,16 +305,16 @@ final class TreeProtocol {
     }
 
     DirectorySync directories() {
-        return sync;
+        return reports.directories();
     }
 
     Summaries summaries() {
-        return summaries;
+        return reports.summaries();
     }
 
     SwarmCount counting() {
         if (counting == null) {
-            counting = new SwarmCount(local, settings, groups, summaries);
+            counting = new SwarmCount(local, settings, groups, summaries());
         }
         return counting;
     }

@@ -5,30 +5,15 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Ids;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the observed membership of a group or unit. */
+/** Derives the observed membership of a unit. */
 final class GroupMembers {
     private GroupMembers() {}
-
-    /** Returns the members of a level-0 group: the live members of the roster. */
-    static Ids ofGroup(Roster roster) {
-        long[] ids = new long[Ids.MAX];
-        int count = 0;
-        for (int at = 0; at < roster.slots() && count < ids.length; at++) {
-            Member member = roster.at(at);
-            if (member != null && member.status().live()) {
-                ids[count++] = member.id();
-            }
-        }
-        return Ids.of(Arrays.copyOf(ids, count));
-    }
 
     /**
      * Returns the members of a unit, which are the leaders of its groups. Includes the unit's nodes, because a new

@@ -232,8 +232,7 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the leader, or null if it is unknown, is this agent, or has no known address. */
     public @Nullable Contact leader() {
         long leader = election.leader();
-        Address address =
-                leader == 0 || leader == local.id() ? null : groups.addresses().find(level, leader);
+        Address address = leader == 0 || leader == local.id() ? null : groups.addressOf(level, leader);
         return address == null ? null : new Contact(leader, address);
     }
 
@@ -302,7 +301,7 @@ public final class LocalGroup implements ElectionHost {
     }
 
     private boolean send(long to, ElectionMessage message, List<Message.Extension> extensions) {
-        Address address = groups.addresses().find(level, to);
+        Address address = groups.addressOf(level, to);
         if (address == null) {
             return true; // treated as packet loss; the leader contacts members that relays miss
         }

@@ -31,6 +31,8 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     private KnownTree tree;
     private final boolean preformed;
 
+    private long reportedTo;
+
     TreeKnowledge(
             AgentContext local,
             HierarchySettings settings,
@@ -123,6 +125,15 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     /** Returns whether there may be units above the agent's group that it has yet to learn of. */
     public boolean mayBeDetached() {
         return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
+    }
+
+    /** Returns the receiver of this agent's latest report, or 0. */
+    public long reportedTo() {
+        return reportedTo;
+    }
+
+    public void reportedTo(long agent) {
+        reportedTo = agent;
     }
 
     FormerGroups former() {

@@ -30,9 +30,13 @@ public final class Reports {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
-    private final DirectorySync sync;
-    private final Summaries summaries;
     private final LegacyDetector legacy;
+
+    /** Null until this agent leads a group, or its view of the tree needs an update. */
+    private @Nullable DirectorySync sync;
+
+    /** Null until this agent leads a group or answers for one. */
+    private @Nullable Summaries summaries;
     /** The highest level with a reachable leader, or -1. */
     private int reach = -1;
     /** Whether the top leader considers every agent reachable. */
@@ -40,23 +44,37 @@ public final class Reports {
     /** When an agent was last unreachable. Used only by the top leader. */
     private long absentNanos = NEVER;
 
-    public Reports(
-            AgentContext local,
-            HierarchySettings settings,
-            LocalGroups groups,
-            DirectorySync sync,
-            Summaries summaries) {
+    public Reports(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
-        this.sync = sync;
-        this.summaries = summaries;
         this.legacy = new LegacyDetector(local, settings, groups);
     }
 
     /** Returns the detector that uses the reports to find agents of older releases. */
     public LegacyDetector legacy() {
         return legacy;
+    }
+
+    public DirectorySync directories() {
+        if (sync == null) {
+            sync = new DirectorySync(local, groups, settings);
+        }
+        return sync;
+    }
+
+    public Summaries summaries() {
+        if (summaries == null) {
+            summaries = new Summaries(local, groups, settings);
+        }
+        return summaries;
+    }
+
+    /** Drops the reports that no longer count. Runs once per report interval. */
+    public void tick() {
+        if (summaries != null) {
+            summaries.tick();
+        }
     }
 
     /** Returns the highest level with a reachable leader, or -1. */
@@ -81,17 +99,17 @@ public final class Reports {
         boolean acts = membership != null
                 && membership.acts()
                 && level == groups.tree().top();
-        if (!acts || absentNanos == NEVER || summaries.of(level).absent()) {
+        if (!acts || absentNanos == NEVER || summaries().of(level).absent()) {
             absentNanos = local.nowNanos();
         }
-        whole = local.nowNanos() - absentNanos >= summaries.holdDownNanos();
+        whole = local.nowNanos() - absentNanos >= settings.formation().holdDownNanos();
     }
 
     /** Assumes that every leader is reachable, and has been for the hold-down period. */
     public void assumeWhole() {
         reach = groups.tree().top();
         whole = true;
-        absentNanos = local.nowNanos() - summaries.holdDownNanos();
+        absentNanos = local.nowNanos() - settings.formation().holdDownNanos();
     }
 
     /** Reports to the leader of a group. */
@@ -104,17 +122,19 @@ public final class Reports {
         }
         absentNanos = local.nowNanos();
         reach = cappedReach(membership, Math.max(reach, membership.level()));
-        Summary summary = membership.level() == 0 ? summaries.own() : summaries.of(membership.level() - 1);
-        sync.forget(membership.level());
-        sync.reportedTo(leader.id());
+        Summary summary = membership.level() == 0
+                ? Summaries.own(local, groups)
+                : summaries().of(membership.level() - 1);
+        groups.tree(groups.tree().knowing(groups.tree().replicatedLevel(membership.level(), local.id())));
+        groups.reportedTo(leader.id());
         TreeMessage report = new TreeMessage.Report(
                 membership.level(),
                 membership.group(),
                 replaced(membership.level()),
                 membership.level() == 0 ? null : groups.tree().unit(membership.level() - 1),
                 summary,
-                sync.chain(membership.level(), reach, whole),
-                sync.digest(membership.level(), local.id()));
+                groups.tree().chainDigest(membership.level(), reach, whole),
+                groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
         legacy.annotate(membership, leader.id(), datagram);
         datagram.write(TreeCodec.wrap(report));
@@ -177,9 +197,9 @@ public final class Reports {
         if (membership.leads()) {
             record(report, from);
         } else if (local.lifecycle().leaving()) {
-            sync.leaderDirectory().nameLeader(membership);
+            directories().leaderDirectory().nameLeader(membership);
         }
-        sync.leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
+        directories().leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
         return null;
     }
 
@@ -187,16 +207,16 @@ public final class Reports {
     public void record(TreeMessage.Report report, long from) {
         LocalGroup membership = groups.of(report.group());
         Descriptor self = report.self();
-        ReportChecks checks = new ReportChecks(local, groups, summaries);
+        ReportChecks checks = new ReportChecks(local, groups, summaries());
         if (membership == null || !membership.leads() || (self != null && !checks.accepts(report, self, from))) {
             return;
         }
-        Summary clamped = groups.intern(report.summary().clampedTo(local.nowMillis()));
-        summaries.reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
+        Summary clamped = report.summary().clampedTo(local.nowMillis());
+        summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
         if (self == null) {
             groups.heardFrom(from, report.group());
         } else {
-            sync.leaderDirectory().list(report.level(), self, checks.replaced(report, from));
+            directories().leaderDirectory().list(report.level(), self, checks.replaced(report, from));
         }
     }
 
@@ -225,7 +245,7 @@ public final class Reports {
 
     /** Applies a leader's update about the units above. */
     public void onAbove(TreeMessage.Above above, long from, Reply reply) {
-        if (sync.above(above, from, reply)) {
+        if (directories().above(above, from, reply)) {
             reach = above.reach();
             whole = above.whole();
             Descriptor unit = above.unit();

@@ -49,7 +49,13 @@ class LeaderDirectoryTest {
 
     private void report(int member) {
         TreeMessage.Report report = new TreeMessage.Report(
-                0, GROUP, 0, null, new Summary(1, 0, 0, 0, 0, 0, 1, false), 0, sync.digest(0, Scene.id(member)));
+                0,
+                GROUP,
+                0,
+                null,
+                new Summary(1, 0, 0, 0, 0, 0, 1, false),
+                0,
+                groups.tree().replicatedDigest(0, Scene.id(member)));
         Reply reply = new Reply().reset(bench.local, Swarm.address(member), Scope.GROUP);
         sync.leaderDirectory().respond(membership, report, Scene.id(member), 1, false, reply);
         reply.flush();
