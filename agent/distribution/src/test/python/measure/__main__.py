@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from measure import builds, simulator
+from measure import agents, builds, simulator
 from measure.builds import Build, Unmeasured
 from measure.table import Comparison, Sample, row
 
@@ -36,6 +36,10 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         measure = partial(simulator.quiet_input, agents=few, topology=topology)
         return Measurement(f"a quiet input of {few:,} agents, {title}", measure, False)
 
+    def installed(title: str, measure: Callable[[Build, int, float], Sample]) -> list[Measurement]:
+        size, scale = options.processes, options.percent / 100
+        return [Measurement(f"{size} installed agents, {title}", lambda build: measure(build, size, scale))]
+
     return {
         "flat": update("flat", "flat"),
         "tree": update("in a tree", "hierarchical"),
@@ -43,6 +47,9 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "growth": [Measurement(f"growth to {many:,} agents", partial(simulator.growth, agents=many))],
         "flat-input": [quiet("flat", "flat")],
         "tree-input": [quiet("in a tree", "hierarchical")],
+        "idle": installed("idle: the median agent", agents.idle),
+        "overwrites": installed("memory after overwrites", agents.overwrites),
+        "writes": installed("writes by HTTP", agents.writes),
     }
 
 
@@ -64,6 +71,8 @@ def parser() -> argparse.ArgumentParser:
     add("--alone", action="store_true", help="measure one build, without ratios")
     add("--turns", metavar="N", type=positive, default=3, help="default: %(default)s")
     add("--agents", metavar="N", type=positive, help="simulated agents; default: a million, or 2,000 for one input")
+    add("--processes", metavar="N", type=positive, default=10, help="installed agents; default: %(default)s")
+    add("--percent", metavar="P", type=positive, default=100, help="shortens their waits and loads to P percent")
     names = ", ".join(figures(parser.parse_args([])))
     add("figures", metavar="FIGURE", nargs="*", default=["flat", "tree"], help=f"{names}; default: flat and tree")
     return parser

@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Callable, Mapping, Sequence
+from http.client import HTTPException
 from statistics import median
 
 from measure.builds import Build, Skipped, Unmeasured
@@ -26,6 +27,8 @@ class Comparison:
                         self.samples[index].append(measure(build))
                 except Unmeasured as problem:
                     self.problems[index] = problem
+                except (OSError, HTTPException) as failure:  # such as an agent that has crashed
+                    self.problems[index] = Unmeasured(repr(failure))
             order.reverse()  # so that a machine that speeds up or slows down favours neither
 
     def has_failed(self) -> bool:
