@@ -3,134 +3,131 @@ package io.murmur.sim.engine;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
- * A FIFO queue of the datagrams from one shard to another that are due in the same step, stored as records in a list of
- * chunks.
+ * The datagrams that one thread has sent, and that are due in the same step. Their records are written one after
+ * another, and never moved. Only a <em>ticket</em> is filed under the receiver's shard, so the scattered writes are
+ * small, and the receiver can load many records at once.
  *
  * <pre>
- * receiver 4 bytes   local index in the target shard; -1 ends a chunk
- * sender   4 bytes   index in the swarm
- * time     4 bytes   nanoseconds from the start of the step
- * length   2 bytes   size of the datagram that follows
+ * record   order 8 bytes: time in the step, sender   sequence 4 bytes   the datagram
+ * ticket   receiver's local index 20 bits   length of the datagram 11 bits   address of the record 32 bits
  * </pre>
  */
 final class DatagramQueue {
-    static final int SENDER_AT = 4;
-    static final int TIME_AT = 8;
-    static final int LENGTH_AT = 12;
-    static final int HEADER_BYTES = 14;
-    static final int END = -1;
+    static final int HEADER_BYTES = 12;
 
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
+    private static final int SEQUENCE_AT = 8;
+    private static final int LENGTH_BITS = 11;
+    private static final int CHUNK_UNITS = ChunkPool.units(ChunkPool.CHUNK_BYTES);
+    private static final long[] NO_TICKETS = {};
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle SHORTS =
-            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.nativeOrder());
 
     private final ChunkPool pool;
+    private final long[][] tickets;
+    private final int[] counts;
     private int[] chunks = new int[2];
-    private int count;
-    /** The chunk being written. */
-    private int chunk;
+    private int chunkCount;
+    private int address;
+    private int unitsLeft;
 
-    private int position = ChunkPool.CHUNK_BYTES;
-
-    DatagramQueue(ChunkPool pool) {
+    DatagramQueue(ChunkPool pool, int shards) {
         this.pool = pool;
+        this.tickets = new long[shards][];
+        this.counts = new int[shards];
+        Arrays.fill(tickets, NO_TICKETS);
     }
 
-    /** Restores a queue from a checkpoint. */
-    DatagramQueue(ChunkPool pool, ChunkPool.LocalCache cache, ShardSnapshot.QueueContents mail) {
-        this(pool);
-        chunks = new int[mail.chunks().size()];
-        for (byte[] content : mail.chunks()) {
-            chunk = cache.acquire();
-            System.arraycopy(content, 0, pool.slab(chunk), ChunkPool.offset(chunk), content.length);
-            chunks[count++] = chunk;
+    /**
+     * Appends a datagram for an agent of shard {@code target}.
+     *
+     * @param sequence how many datagrams the sender has sent before
+     */
+    void append(int target, int receiver, long order, int sequence, byte[] bytes, int offset, int length) {
+        int units = ChunkPool.units(HEADER_BYTES + length);
+        if (units > unitsLeft) {
+            addChunk();
         }
-        position = mail.position();
-    }
-
-    /** Copies the contents for a checkpoint. The queue must not be empty. */
-    ShardSnapshot.QueueContents contents(int slot, int target) {
-        end();
-        List<byte[]> contents = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            int begin = ChunkPool.offset(chunks[i]);
-            contents.add(Arrays.copyOfRange(pool.slab(chunks[i]), begin, begin + ChunkPool.CHUNK_BYTES));
-        }
-        return new ShardSnapshot.QueueContents(slot, target, contents, position);
-    }
-
-    void append(
-            ChunkPool.LocalCache cache, int receiver, int sender, int timeNanos, byte[] bytes, int offset, int length) {
-        if (position + HEADER_BYTES + length > ChunkPool.CHUNK_BYTES) {
-            grow(cache);
-        }
-
-        byte[] slab = pool.slab(chunk);
-        int at = ChunkPool.offset(chunk) + position;
-        INTS.set(slab, at, receiver);
-        INTS.set(slab, at + SENDER_AT, sender);
-        INTS.set(slab, at + TIME_AT, timeNanos);
-        SHORTS.set(slab, at + LENGTH_AT, (short) length);
+        byte[] slab = pool.slab(address);
+        int at = ChunkPool.offset(address);
+        LONGS.set(slab, at, order);
+        INTS.set(slab, at + SEQUENCE_AT, sequence);
         System.arraycopy(bytes, offset, slab, at + HEADER_BYTES, length);
-        position += HEADER_BYTES + length;
-    }
-
-    private void grow(ChunkPool.LocalCache cache) {
-        end();
-        if (count == chunks.length) {
-            chunks = Arrays.copyOf(chunks, 2 * count);
+        int count = counts[target]++;
+        if (count == tickets[target].length) {
+            tickets[target] = Arrays.copyOf(tickets[target], Math.max(8, 2 * count));
         }
-        chunk = cache.acquire();
-        chunks[count++] = chunk;
-        position = 0;
+        tickets[target][count] =
+                (long) (receiver << LENGTH_BITS | length) << Integer.SIZE | Integer.toUnsignedLong(address);
+        address += units;
+        unitsLeft -= units;
     }
 
-    /** Writes an end marker to the last chunk, which readers need once another chunk follows it. */
-    private void end() {
-        if (position + SENDER_AT <= ChunkPool.CHUNK_BYTES) {
-
-            INTS.set(pool.slab(chunk), ChunkPool.offset(chunk) + position, END);
+    private void addChunk() {
+        if (chunkCount == chunks.length) {
+            chunks = Arrays.copyOf(chunks, 2 * chunkCount);
         }
+        address = pool.acquire();
+        unitsLeft = CHUNK_UNITS;
+        chunks[chunkCount++] = address;
     }
 
-    boolean isEmpty() {
-        return count == 0;
+    /** Returns the number of datagrams for a shard. */
+    int count(int target) {
+        return counts[target];
     }
 
-    int chunks() {
-        return count;
+    /** Returns an array that starts with a shard's tickets. */
+    long[] tickets(int target) {
+        return tickets[target];
     }
 
-    /** Returns how many bytes of a chunk may hold records. */
-    int bytes(int index) {
-        return index == count - 1 ? position : ChunkPool.CHUNK_BYTES;
+    /** Returns the memory that is reserved for tickets. */
+    long ticketBytes() {
+        return Long.BYTES
+                * Arrays.stream(tickets).mapToLong(each -> each.length).sum();
     }
 
-    int chunk(int index) {
-        return chunks[index];
-    }
-
-    /** Empties the queue. The reader now owns its chunks. */
+    /** Empties the queue, and releases its chunks. */
     void clear() {
-        count = 0;
-        position = ChunkPool.CHUNK_BYTES;
+        pool.release(chunks, chunkCount);
+        chunkCount = 0;
+        unitsLeft = 0;
+        Arrays.fill(counts, 0);
     }
 
-    static int i32(byte[] slab, int at) {
-        return (int) INTS.get(slab, at);
+    static int receiver(long ticket) {
+        return (int) (ticket >>> (Integer.SIZE + LENGTH_BITS));
+    }
+
+    static int length(long ticket) {
+        return (int) (ticket >>> Integer.SIZE) & ((1 << LENGTH_BITS) - 1);
+    }
+
+    static int address(long ticket) {
+        return (int) ticket;
+    }
+
+    /** Returns a number that sorts by time, then by sender. */
+    static long order(int timeNanos, int sender) {
+        return (long) timeNanos << Integer.SIZE | sender;
+    }
+
+    static int time(long order) {
+        return (int) (order >>> Integer.SIZE);
+    }
+
+    static int sender(long order) {
+        return (int) order;
+    }
+
+    static int sequence(byte[] slab, int recordAt) {
+        return (int) INTS.get(slab, recordAt + SEQUENCE_AT);
     }
 
     static long i64(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
-    }
-
-    static int u16(byte[] slab, int at) {
-        return (short) SHORTS.get(slab, at) & 0xFFFF;
     }
 }

@@ -48,7 +48,7 @@ public record Plan(
     private static final int SHARD_SIZE_MAX = 1 << 20;
     private static final int SHARDS_MAX = 1_024;
 
-    /** Continuous time visits every pair of shards thousands of times per interval. */
+    /** Continuous time visits every shard thousands of times per interval. */
     private static final int CONTINUOUS_SHARDS_MAX = 16;
 
     /** The state in which the initial agents of a tree start. */

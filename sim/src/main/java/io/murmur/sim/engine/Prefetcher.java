@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * over many agents overlaps them. Prefetching does not affect results.
  */
 final class Prefetcher {
-    /** The number of agents that fit in the L1 cache with their datagrams. */
-    static final int BATCH = 32;
+    /** The number of inputs whose agents and datagrams fit in the L1 cache. */
+    private static final int BATCH = 48;
 
     /** The number of peers in a typical round. */
     private static final int DRAWS = 3;
@@ -26,46 +26,39 @@ final class Prefetcher {
     @SuppressWarnings("UnusedVariable") // stops the JIT from eliminating the reads
     private long blackhole;
 
-    /** Prefetches the agents in a range that have datagrams, and those datagrams. */
-    void receivers(Shard shard, ShardInbox inbox, int from, int to) {
+    /** Prefetches the next datagrams and their receivers. Returns the index of the first datagram that it left out. */
+    int receivers(Shard shard, ShardInbox inbox, int from) {
+        int to = Math.min(inbox.size(), from + BATCH);
         size = 0;
-        for (int local = from; local < to; local++) {
-            if (inbox.first(local) < inbox.first(local + 1)) {
-                add(shard.agent(local));
-            }
+        for (int i = from; i < to; i++) {
+            add(shard.agent(inbox.receiver(i)));
         }
-        blackhole += inbox.prefetch(inbox.first(from), inbox.first(to)) + parts();
+        blackhole += inbox.prefetch(from, to) + parts();
+        return to;
     }
 
-    /** Prefetches the agents in a range that have timers due, and the peers that they will select. */
-    void due(Shard shard, DueTimers agenda, int from, int to) {
+    /**
+     * Prefetches the agents of the next timers, and the peers that they will select. Returns the index of the first
+     * timer that it left out.
+     */
+    int due(Shard shard, DueTimers agenda, int from) {
+        int to = Math.min(agenda.size(), from + BATCH);
         size = 0;
-        for (int local = from; local < to; local++) {
-            if (agenda.first(local) < agenda.first(local + 1)) {
-                add(shard.agent(local));
-            }
+        for (int i = from; i < to; i++) {
+            add(shard.agent(agenda.local(i)));
         }
         blackhole += parts();
         if (size > 0 && agents[0].roster().size() > CACHED_MEMBERS_MAX) {
             blackhole += peers(agents[0].roster());
         }
+        return to;
     }
 
-    /** Prefetches the first agents that have datagrams or timers in a step of continuous time. */
-    void active(Shard shard, ShardInbox inbox, DueTimers agenda) {
-        size = 0;
-        for (int i = 0; i < inbox.size() && size < BATCH; i++) {
-            add(shard.agent(inbox.receiver(i)));
-        }
-        for (int i = 0; i < agenda.size() && size < BATCH; i++) {
-            add(shard.agent(agenda.local(i)));
-        }
-        blackhole += size > 1 ? parts() : 0;
-    }
-
+    @SuppressWarnings("ReferenceEquality")
     private void add(@Nullable Agent agent) {
         if (agent != null) {
-            agents[size++] = agent;
+            agents[size] = agent;
+            size += size > 0 && agents[size - 1] == agent ? 0 : 1;
         }
     }
 

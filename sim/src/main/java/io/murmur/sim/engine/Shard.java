@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts a few thousand consecutive agents. It delivers their datagrams and timers, one agent at a time, and queues what
- * they send by target shard. Within a shard, an agent is addressed by its local index. Only one thread processes a
+ * Hosts a few thousand consecutive agents. It delivers their datagrams and timers, one agent at a time, and passes what
+ * they send to the network. Within a shard, an agent is addressed by its local index. Only one thread processes a
  * shard at a time.
  */
 final class Shard implements ShardPrograms.Shard {
@@ -44,7 +44,6 @@ final class Shard implements ShardPrograms.Shard {
     private final int[] sent;
     private final int[] payloads;
     private final int[] bytesSent;
-    private final Outbox outbox;
     private final DatagramWriter writer = new DatagramWriter();
     private final Population.Sender source = new Population.Sender();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
@@ -68,7 +67,7 @@ final class Shard implements ShardPrograms.Shard {
     private int current;
     private long nowNanos;
 
-    Shard(Plan plan, Population population, int index, int slots, Timing timing, EventSink sink, Worker worker) {
+    Shard(Plan plan, Population population, int index, Timing timing, EventSink sink, Worker worker) {
         this.population = population;
         this.layout = plan.layout();
         this.index = index;
@@ -85,7 +84,6 @@ final class Shard implements ShardPrograms.Shard {
         sent = new int[count];
         payloads = new int[count];
         bytesSent = new int[count];
-        outbox = new Outbox(layout, slots);
         pairs = plan.pairKeys(first, count);
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
@@ -99,17 +97,7 @@ final class Shard implements ShardPrograms.Shard {
     ShardSnapshot snapshot() {
         timers.trim();
         return new ShardSnapshot(
-                generations,
-                running,
-                sent,
-                payloads,
-                bytesSent,
-                counters,
-                timers,
-                pausedAgents,
-                interceptors,
-                pairs,
-                outbox.inFlight());
+                generations, running, sent, payloads, bytesSent, counters, timers, pausedAgents, interceptors, pairs);
     }
 
     /** Restores the state of a shard with the same agents. */
@@ -124,7 +112,6 @@ final class Shard implements ShardPrograms.Shard {
         pausedAgents = image.paused();
         interceptors = image.interceptors();
         pairs = image.pairs();
-        outbox.restore(image.inFlight(), worker);
     }
 
     /** Restores an agent that has already started. */
@@ -150,10 +137,6 @@ final class Shard implements ShardPrograms.Shard {
 
     TimingWheel timers() {
         return timers;
-    }
-
-    Outbox outbox() {
-        return outbox;
     }
 
     Worker worker() {
@@ -301,17 +284,16 @@ final class Shard implements ShardPrograms.Shard {
         if (agent == null || !running[local]) {
             return;
         }
-        byte[] slab = worker.inbox.slab(record);
-        int at = worker.inbox.at(record);
-        int sender = DatagramQueue.i32(slab, at + DatagramQueue.SENDER_AT);
-        int length = DatagramQueue.u16(slab, at + DatagramQueue.LENGTH_AT);
+        byte[] bytes = worker.inbox.bytes(record);
+        int offset = worker.inbox.offset(record);
+        int length = worker.inbox.length(record);
+        int sender = worker.inbox.sender(record);
         long sentMillis = clocks == null ? Agent.NO_TIMESTAMP : clocks.millis(sender, now);
         if (pausedAgents != null && pausedAgents.isPaused(local)) {
-            int from = at + DatagramQueue.HEADER_BYTES;
-            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOfRange(slab, from, from + length));
+            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOfRange(bytes, offset, offset + length));
             return;
         }
-        receive(agent, local, sender, sentMillis, slab, at + DatagramQueue.HEADER_BYTES, length, now);
+        receive(agent, local, sender, sentMillis, bytes, offset, length, now);
     }
 
     void receive(Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {

@@ -24,7 +24,6 @@ final class ShardCounters {
     long lies;
     long greetings;
     long greetingBytes;
-    long posted;
 
     private long fingerprint;
 

@@ -39,7 +39,6 @@ public final class Swarm implements AutoCloseable {
     private final Population population;
     private final Plan.Layout layout;
     private final Shard[] shards;
-    private final ChunkPool chunks = new ChunkPool();
     private final WorkerPool workers;
     private final Timing timing;
     private final IdealSigner seals;
@@ -68,12 +67,12 @@ public final class Swarm implements AutoCloseable {
             case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions(), plan.pairsMax() > 0);
         };
         shards = new Shard[layout.shards()];
-        workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, chunks);
+        workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, layout, timing.slots());
         for (int i = 0; i < shards.length; i++) {
             EventSink sink = sinks.open(layout.first(i), layout.count(i));
-            shards[i] = new Shard(plan, population, i, timing.slots(), timing, sink, workers.caller());
+            shards[i] = new Shard(plan, population, i, timing, sink, workers.caller());
         }
-        timing.attach(shards, workers);
+        timing.attach(workers);
         seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
         factory = new AgentFactory(plan, population, seals);
         factory.equip(shards);
@@ -399,7 +398,7 @@ public final class Swarm implements AutoCloseable {
         for (Shard shard : shards) {
             sum.add(shard.counters());
         }
-        return new SwarmCounters(sum, chunks.bytes(), workers.cpuNanos());
+        return new SwarmCounters(sum, workers.mailBytes(), workers.cpuNanos());
     }
 
     /** Returns the run hash so far: a fingerprint of every agent's inputs and current state. */
@@ -437,7 +436,7 @@ public final class Swarm implements AutoCloseable {
     }
 
     private SwarmSnapshot snapshot() {
-        return new SwarmSnapshot(this, shards, timing, factory);
+        return new SwarmSnapshot(this, shards, workers, timing, factory);
     }
 
     /** The checkpointed state that belongs to no shard. */
