@@ -24,6 +24,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -343,6 +344,12 @@ public final class Swarm implements AutoCloseable {
     /** Returns an agent, running or not, or null if it has never started. */
     public @Nullable Agent agent(int index) {
         return shardOf(index).agent(localIndex(index));
+    }
+
+    /** Passes every agent's index to an action, on all threads. The action must not change agents. */
+    public void inspect(IntConsumer action) {
+        workers.each(shard ->
+                IntStream.range(shard.first(), shard.first() + shard.count()).forEach(action));
     }
 
     public boolean running(int index) {
