@@ -24,10 +24,12 @@ import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +40,10 @@ final class TreeProtocol {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
-    private final GroupMoves moves;
     private final Reports reports;
+    /** Null until this agent has seeds, or it or another searches for a group. */
+    private @Nullable GroupMoves moves;
+
     /** Null until this agent receives an order or an address list. */
     private @Nullable SenderChecks checks;
 
@@ -56,11 +60,10 @@ final class TreeProtocol {
     /** Null until this agent leads a group, holds a seat, or learns of a lost group. */
     private @Nullable TopProtocol top;
 
-    TreeProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
+    TreeProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
-        this.moves = moves;
         this.reports = new Reports(local, settings, groups);
     }
 
@@ -83,11 +86,18 @@ final class TreeProtocol {
         if (orders != null) {
             orders.tick();
         }
-        moves.tick();
+        if (moves != null || GroupMoves.isNeeded(local, settings, groups)) {
+            moves().tick();
+        }
         if (groups.top(settings.formation().orphanNanos()) != null) {
-            merge().tick(moves.seeds());
+            merge().tick(moves().seeds());
         } else {
-            SeedHints.tick(local, groups.tree(), reports.reach(), moves.seeds(), settings.formation());
+            SeedHints.tick(
+                    local,
+                    groups.tree(),
+                    reports.reach(),
+                    moves == null ? List.of() : moves.seeds(),
+                    settings.formation());
         }
         groups.updateMembers();
         reports.tick();
@@ -130,11 +140,11 @@ final class TreeProtocol {
             case TreeMessage.Lookup lookup -> directories().onLookup(lookup, reply);
             case TreeMessage.Listing listing -> directories().onListing(listing, from);
             case TreeMessage.Inquiry inquiry -> onInquiry(inquiry, from, reply);
-            case TreeMessage.Left left -> accepts(moves.onLeft(left, from), from);
+            case TreeMessage.Left left -> accepts(moves().onLeft(left, from), from);
             case TreeMessage.Split founding -> onSplit(founding, from);
             case TreeMessage.Merge merger -> onMerge(merger, from);
-            case TreeMessage.Referral referral -> moves.onReferral(referral, from);
-            case TreeMessage.Seek seek -> moves.finder().onSeek(seek, reply);
+            case TreeMessage.Referral referral -> moves().onReferral(referral, from);
+            case TreeMessage.Seek seek -> moves().finder().onSeek(seek, reply);
             case TreeMessage.Discovery hail -> merge().receive(hail, from, reply);
             case TreeMessage.CountRequest count -> counting().respond(count, from, reply);
             case TreeMessage.CountResponse counted -> counting().receive(counted, from);
@@ -194,7 +204,7 @@ final class TreeProtocol {
     /** Responds to an agent that still lists this one as a member of its group. */
     private void onInquiry(TreeMessage.Inquiry inquiry, long from, Reply reply) {
         if (inquiry.group() != local.group() && !redirectIfDissolved(inquiry.group(), from, reply)) {
-            moves.deny(inquiry.group(), reply);
+            moves().deny(inquiry.group(), reply);
         }
     }
 
@@ -219,7 +229,7 @@ final class TreeProtocol {
     void onForeignDatagram(DatagramReader datagram, boolean hasExtension, Reply reply) {
         if (local.group() == 0
                 || redirectIfDissolved(datagram.group(), datagram.sender(), reply)
-                || moves.joinIfOrphaned(datagram)) {
+                || (moves != null && moves.joinIfOrphaned(datagram))) {
             return;
         }
         Member sender = local.roster().find(datagram.sender());
@@ -246,6 +256,19 @@ final class TreeProtocol {
         return orders != null && orders.isDissolved(group) && groups.of(group) == null;
     }
 
+    void seeds(SeedList seeds) {
+        if (moves != null || seeds.unresolved() || !seeds.addresses().isEmpty()) {
+            moves().seeds(seeds);
+        }
+    }
+
+    GroupMoves moves() {
+        if (moves == null) {
+            moves = new GroupMoves(local, settings, groups);
+        }
+        return moves;
+    }
+
     private SenderChecks checks() {
         if (checks == null) {
             checks = new SenderChecks(local, groups);
@@ -255,7 +278,7 @@ final class TreeProtocol {
 
     private ReshapeOrders orders() {
         if (orders == null) {
-            orders = new ReshapeOrders(local, settings, groups, moves, summaries());
+            orders = new ReshapeOrders(local, settings, groups, moves(), summaries());
         }
         return orders;
     }
@@ -281,7 +304,7 @@ final class TreeProtocol {
 
     private TreeMerge merge() {
         if (merge == null) {
-            merge = new TreeMerge(local, settings, groups, orders(), moves.seeds(), reports);
+            merge = new TreeMerge(local, settings, groups, orders(), moves().seeds(), reports);
         }
         return merge;
     }

@@ -25,7 +25,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
-import io.murmur.protocol.wire.Message;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -276,31 +275,22 @@ public final class LocalGroup implements ElectionHost {
     /** Sends an election message. A unit has no roster, so relayable messages also carry members' addresses. */
     @Override
     public boolean send(long to, ElectionMessage message) {
-        return send(to, message, List.of(wrap(message)));
+        return transmit(to, message, null);
     }
 
     /** The signature precedes the message in a datagram of its own if a large configuration leaves no room. */
     @Override
     public boolean send(long to, ElectionMessage message, ElectionMessage.Signature signature) {
-        List<Message.Extension> both = List.of(wrap(signature), wrap(message));
-        return bytes(both) <= TreeCodec.DATAGRAM_BYTES
-                ? send(to, message, both)
+        return bytes(signature) + bytes(message) <= TreeCodec.DATAGRAM_BYTES
+                ? transmit(to, message, signature)
                 : send(to, signature) && send(to, message);
     }
 
-    private static Message.Extension wrap(ElectionMessage message) {
-        return new Message.Extension(Bytes.of(ElectionWriter.write(message)));
+    private static int bytes(@Nullable ElectionMessage message) {
+        return message == null ? 0 : TreeCodec.EXTENSION_BYTES + ElectionWriter.length(message);
     }
 
-    private static int bytes(List<Message.Extension> extensions) {
-        int bytes = 0;
-        for (Message.Extension extension : extensions) {
-            bytes += TreeCodec.EXTENSION_BYTES + extension.body().length();
-        }
-        return bytes;
-    }
-
-    private boolean send(long to, ElectionMessage message, List<Message.Extension> extensions) {
+    private boolean transmit(long to, ElectionMessage message, ElectionMessage.@Nullable Signature signature) {
         Address address = groups.addressOf(level, to);
         if (address == null) {
             return true; // treated as packet loss; the leader contacts members that relays miss
@@ -308,17 +298,15 @@ public final class LocalGroup implements ElectionHost {
         DatagramWriter datagram = local.open(address);
         if (addresses != null && message instanceof ElectionMessage.Relayable circular) {
             int space = datagram.remaining()
-                    - bytes(extensions)
+                    - bytes(signature)
+                    - bytes(message)
                     - TreeCodec.EXTENSION_BYTES
                     - TreeMessage.ADDRESS_LIST_BYTES;
             writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
-        for (Message.Extension extension : extensions) {
-            if (!datagram.write(extension)) {
-                return false;
-            }
-        }
-        return local.sendUrgent(address, datagram);
+        return (signature == null || ElectionWriter.append(signature, datagram))
+                && ElectionWriter.append(message, datagram)
+                && local.sendUrgent(address, datagram);
     }
 
     private void writeAddresses(List<Contact> members, DatagramWriter datagram) {

@@ -9,7 +9,6 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +101,7 @@ public final class LegacyDetector {
             leaderRelease = Release.UNKNOWN;
         }
         if (leaderRelease != Release.OLD) { // an old agent counts each Hello as malformed
-            datagram.write(new Hello(legacyMembers, leaderRelease == Release.UNKNOWN, false).wrap());
+            new Hello(legacyMembers, leaderRelease == Release.UNKNOWN, false).write(datagram.extension(Hello.BYTES));
         }
         if (leaderRelease == Release.UNKNOWN) {
             datagram.write(TreeCodec.wrap(new TreeMessage.Inquiry(NO_GROUP)));
@@ -110,8 +109,8 @@ public final class LegacyDetector {
     }
 
     /** Handles a Hello. Returns false if it is malformed. */
-    public boolean receive(Bytes body, DatagramReader datagram, Reply reply) {
-        Hello hello = Hello.read(body);
+    public boolean receive(int index, DatagramReader datagram, Reply reply) {
+        Hello hello = Hello.read(datagram, index);
         if (hello == null) {
             return false;
         }
@@ -119,7 +118,7 @@ public final class LegacyDetector {
             onResponse(hello, datagram.sender());
         } else if (hello.asks() || isOutdated(hello, datagram)) {
             if (local.limiter().sent() < local.limiter().regularMax() / 2) { // the next report asks again
-                reply.add(new Hello(legacyMembers, false, true).wrap());
+                new Hello(legacyMembers, false, true).write(reply.extension(Hello.BYTES));
             }
         }
         return true;

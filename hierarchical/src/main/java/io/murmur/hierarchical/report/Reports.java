@@ -127,7 +127,7 @@ public final class Reports {
                 : summaries().of(membership.level() - 1);
         groups.tree(groups.tree().knowing(groups.tree().replicatedLevel(membership.level(), local.id())));
         groups.reportedTo(leader.id());
-        TreeMessage report = new TreeMessage.Report(
+        TreeMessage.Report report = new TreeMessage.Report(
                 membership.level(),
                 membership.group(),
                 replaced(membership.level()),
@@ -137,7 +137,7 @@ public final class Reports {
                 groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
         legacy.annotate(membership, leader.id(), datagram);
-        datagram.write(TreeCodec.wrap(report));
+        TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
     }
 

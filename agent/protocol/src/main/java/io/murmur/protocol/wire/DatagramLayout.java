@@ -104,7 +104,8 @@ public final class DatagramLayout {
         };
     }
 
-    static long u64(byte[] bytes, int at) {
+    /** Reads a big-endian number. */
+    public static long u64(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
     }
 
@@ -112,7 +113,8 @@ public final class DatagramLayout {
         LONGS.set(bytes, at, value);
     }
 
-    static int i32(byte[] bytes, int at) {
+    /** Reads a big-endian number. */
+    public static int i32(byte[] bytes, int at) {
         return (int) INTS.get(bytes, at);
     }
 
