@@ -57,6 +57,11 @@ final class SharedTransitions implements Transitions {
         return rosters.apply(before, claim);
     }
 
+    @Override
+    public Roster share(Roster roster) {
+        return rosters.share(roster);
+    }
+
     /** Digests entries including their seals, which no other hash covers but which agents forward. */
     private static Hash digest(List<Entry> fresh) {
         long a = fresh.size();

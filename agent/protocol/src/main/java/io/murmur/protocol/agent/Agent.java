@@ -148,11 +148,18 @@ public final class Agent {
         extension.settle();
         for (PendingActions pending = local.drainPending(); pending != null; pending = local.drainPending()) {
             pending.entries().forEach(writes::write);
-            pending.claims().forEach(membership::claim);
+            pending.claims().forEach(this::claim);
             claimed |= !pending.claims().isEmpty();
             extension.settle();
         }
         return claimed;
+    }
+
+    private void claim(Member member) {
+        membership.claim(member);
+        if (member.id() == local.id() && local.group() != 0) {
+            gossip.onEnteredGroup();
+        }
     }
 
     /** Runs the actions that the extension has queued outside its own inputs. */
@@ -211,6 +218,8 @@ public final class Agent {
             case Timer.PROBE_TIMEOUT -> membership.onProbeTimeout(turn);
             case Timer.SUSPICION -> membership.onSuspicionTimer(turn);
             case Timer.JOIN -> membership.discovery().join(turn);
+            case Timer.REGISTRATION -> membership.onRegistrationTimer(turn);
+            case Timer.ARRIVALS -> membership.onArrivalsTimer();
             case Timer.HEAL -> membership.discovery().heal(turn);
             case Timer.LEAVE -> stop(turn);
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);

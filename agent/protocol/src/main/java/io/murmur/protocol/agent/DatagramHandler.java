@@ -105,7 +105,7 @@ final class DatagramHandler {
                 }
             }
             case Message.Rosters rosters -> {
-                if (isOfOwnGroup(datagram)) {
+                if (isOfOwnGroup(datagram) && membership.comparesRosters()) {
                     membership.rosters().compare(rosters, reply);
                 }
             }
@@ -127,7 +127,9 @@ final class DatagramHandler {
     }
 
     private void compareRosters(DatagramReader datagram, Reply reply) {
-        if (isOfOwnGroup(datagram) && datagram.rosterDigest() != local.roster().digest()) {
+        if (isOfOwnGroup(datagram)
+                && datagram.rosterDigest() != local.roster().digest()
+                && membership.comparesRosters()) {
             membership.rosters().differs(datagram, reply);
         }
     }

@@ -138,6 +138,12 @@ public final class Gossip {
         timer.backOff();
     }
 
+    /** Compares states with the new group at once. Unless they differ, the agent is then as idle as its peers. */
+    public void onEnteredGroup() {
+        timer.backOff();
+        timer.bringForward(updateInterval());
+    }
+
     /** Expedites the next round and ends any back-off. The round runs as soon as the minimum spacing allows. */
     public void expedite() {
         timer.expedite(updateInterval());

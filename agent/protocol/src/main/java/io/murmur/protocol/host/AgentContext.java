@@ -95,7 +95,7 @@ public final class AgentContext {
      */
     public void changeGroup(long next, Roster members) {
         group = next;
-        roster = members;
+        roster = tools.transitions().share(members);
     }
 
     public Lifecycle lifecycle() {
@@ -137,6 +137,11 @@ public final class AgentContext {
     /** Applies a claim to the roster. */
     public void applyClaim(Member claim) {
         roster = tools.transitions().apply(roster, claim);
+    }
+
+    /** Replaces the roster within the same group. */
+    public void roster(Roster next) {
+        roster = next;
     }
 
     /** Removes a long-departed member from the roster. */

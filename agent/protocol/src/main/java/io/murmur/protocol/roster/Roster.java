@@ -207,6 +207,30 @@ public final class Roster {
         return new Roster(copy, ids, layout, totals.minus(before).plus(member));
     }
 
+    /** Returns this roster with new members, which are in the order of their ids. A small roster is copied once. */
+    public Roster withNew(List<Member> members) {
+        if (blocks.length != 1 || size() + members.size() > BLOCK_MAX) {
+            Roster grown = this;
+            for (Member member : members) {
+                grown = grown.with(member);
+            }
+            return grown;
+        }
+        Member[] merged = new Member[size() + members.size()];
+        Totals sum = totals;
+        int copied = 0;
+        for (int i = 0; i < members.size(); i++) {
+            Member member = members.get(i);
+            int index = -indexIn(0, member.id()) - 1;
+            System.arraycopy(blocks[0], copied, merged, copied + i, index - copied);
+            merged[index + i] = member;
+            copied = index;
+            sum = sum.plus(member);
+        }
+        System.arraycopy(blocks[0], copied, merged, copied + members.size(), size() - copied);
+        return new Roster(new Member[][] {merged}, NO_IDS, sum);
+    }
+
     /** Returns this roster without the member with that id. */
     public Roster without(long id) {
         int block = blockOf(id);
