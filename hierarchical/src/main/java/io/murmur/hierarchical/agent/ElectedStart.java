@@ -42,6 +42,8 @@ public record ElectedStart(ElectedTerm term, List<Child> children) {
         membership.assume(term);
         if (membership.leads()) {
             recordReports(local, tree.summaries().reports(level));
+        } else {
+            tree.legacy().assumeNewLeader(membership);
         }
     }
 

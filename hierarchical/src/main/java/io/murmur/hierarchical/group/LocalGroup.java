@@ -156,6 +156,9 @@ public final class LocalGroup implements ElectionHost {
     /** Adopts the outcome of the first election, as a member that entered long ago. */
     public void assume(ElectedTerm outcome) {
         enteredNanos = 0;
+        if (addresses != null) {
+            addresses.assumeKnown();
+        }
         election.assume(local.nowNanos(), outcome);
     }
 

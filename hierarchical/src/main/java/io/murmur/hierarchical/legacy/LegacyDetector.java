@@ -93,6 +93,13 @@ public final class LegacyDetector {
         return legacyMembers;
     }
 
+    /** Assumes that a leader has responded to this agent's first report, and so is of a new release. */
+    public void assumeNewLeader(LocalGroup membership) {
+        leader = membership.election().leader();
+        term = membership.election().term();
+        leaderRelease = Release.NEW;
+    }
+
     /** Adds this protocol's messages to the datagram of a report. */
     public void annotate(LocalGroup membership, long to, DatagramWriter datagram) {
         if (to != leader || membership.election().term() != term) {
