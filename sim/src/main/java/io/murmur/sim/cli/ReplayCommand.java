@@ -98,7 +98,7 @@ final class ReplayCommand implements Callable<Integer> {
             throw swarm.usageError("--hash " + hash + " must be 16 hexadecimal digits");
         }
         Scenario chosen = swarm.scenario(size);
-        Options options = swarm.options(swarm.seed(chosen));
+        Options options = swarm.options(swarm.seed(chosen), Options.End.QUIET);
         Window window = window(chosen);
         SpanRecorder recorder = new SpanRecorder(SPANS_MAX);
         RunIdentity identity = swarm.identity(chosen, options);

@@ -261,11 +261,15 @@ public final class SimCommand implements Callable<Integer> {
         }
     }
 
+    /** Returns the options of a run, which does no more than its outputs need. */
     private Options options(Scenario chosen, long seed) {
+        boolean isRecorded = json != null || records.any() != null || snapshots.save != null || spanSelection() != null;
+        boolean recovers = !chosen.faults().isEmpty() || swarm.chaos != null;
+        Options options = swarm.options(seed, isRecorded || recovers ? Options.End.QUIET : Options.End.HELD);
         boolean writesResult = json != null || records.report != null;
         // a full collection takes longer than an operation
         boolean measures = heap || (writesResult && chosen.operations().isEmpty());
-        return measures ? swarm.options(seed).measuringHeap() : swarm.options(seed);
+        return measures ? options.measuringHeap() : options;
     }
 
     private void open(RecordingOptions recorded, RunRequest request) {

@@ -65,8 +65,10 @@ final class SwarmOptions {
     @Option(
             names = "--bootstrap",
             paramLabel = "KIND",
-            description = "known (default): agents know their peers, and a tree elects its leaders first; seeds: agents"
-                    + " know a few seeds; elected: a tree that already has its leaders.")
+            description =
+                    "How the swarm starts. known (default if flat): agents know their peers and are wide awake, and"
+                            + " a tree elects its leaders first; resting: at rest, as a real swarm between writes; elected"
+                            + " (default in a tree): a resting tree; seeds: agents know a few seeds.")
     @Nullable
     Bootstrap bootstrap;
 
@@ -84,8 +86,9 @@ final class SwarmOptions {
     @Option(
             names = "--until",
             paramLabel = "END",
-            description = "When a run in a tree ends. quiet (default): no agent offers or resends the update any more;"
-                    + " held: all agents have it.")
+            description =
+                    "When a run in a tree ends. held: all agents have the update; quiet: no agent offers or resends"
+                            + " it any more. Default: quiet with faults, a sweep, tracing or an output file, else held.")
     Options.@Nullable End end;
 
     @Option(
@@ -277,19 +280,36 @@ final class SwarmOptions {
                 fanout == null ? FANOUT_DEFAULT : fanout,
                 timing == null ? TimingKind.LOCKSTEP : timing,
                 loss == null ? 0 : loss);
-        return shaped(ScenarioReader.override(update, overrides()));
+        boolean rests = word(Bootstrap.RESTING).equals(overrides().get("bootstrap")); // which needs more rounds
+        return shaped(ScenarioReader.override(rests ? update.withBootstrap(Bootstrap.RESTING) : update, overrides()));
     }
 
     /** Applies the options for the bootstrap, the topology, pair keys and liars. */
     private Scenario shaped(Scenario base) {
-        Scenario started = bootstrap == null ? base : base.withBootstrap(bootstrap);
+        Scenario started = base.withBootstrap(bootstrap(base));
         Scenario built = topology == null ? started : started.withTopology(topology);
         Scenario keyed = pairKeys == null ? built : built.withPairKeys(pairKeys);
         return liars == null && behaviour == null ? keyed : keyed.withLiars(liars, behaviour);
     }
 
+    /** Returns the start that the user chose, or else the default for the final topology and size. */
+    private Bootstrap bootstrap(Scenario base) {
+        if (bootstrap != null) {
+            return bootstrap;
+        }
+        return keySetsBootstrap()
+                ? base.bootstrap()
+                : Bootstrap.defaultFor(topology == null ? base.topology() : topology, base.agents(), base.tuning());
+    }
+
+    private boolean keySetsBootstrap() {
+        return overrides().containsKey("bootstrap") || (scenario != null && ScenarioReader.setsBootstrap(scenario));
+    }
+
     private Scenario adapted(Scenario read, @Nullable Integer agents) {
-        Scenario adapted = agents == null ? read : read.withAgents(agents);
+        // the default start depends on the size, so it must not limit it
+        Scenario adapted = keySetsBootstrap() ? read : read.withBootstrap(Bootstrap.KNOWN);
+        adapted = agents == null ? adapted : adapted.withAgents(agents);
         adapted = fanout == null ? adapted : adapted.withFanout(fanout);
         adapted = shaped(adapted);
         adapted = timing == null ? adapted : adapted.withTiming(timing);
@@ -376,9 +396,9 @@ final class SwarmOptions {
         return chaos == null ? chosen : Chaos.addTo(chosen, chaos, runSeed);
     }
 
-    /** Returns the run options for a seed. */
-    Options options(long runSeed) {
-        return new Options(runSeed, threads(), shardSize, end == null ? Options.End.QUIET : end);
+    /** Returns the run options for a seed. {@code byDefault} applies without {@code --until}. */
+    Options options(long runSeed, Options.End byDefault) {
+        return new Options(runSeed, threads(), shardSize, end == null ? byDefault : end);
     }
 
     /** Returns the identity of the run in telemetry. */

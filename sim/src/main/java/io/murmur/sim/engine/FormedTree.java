@@ -13,6 +13,7 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Zone;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * first agent or group of each is its leader. Agents with the same view share one object.
  */
 final class FormedTree {
+    private static final int SEEDS = 3;
+
     private final Population population;
     private final HierarchySettings settings;
     private final ValueInterner sharing;
@@ -38,6 +41,7 @@ final class FormedTree {
     private final int groups;
     private final int zones;
     private final boolean elected;
+    private final SeedList seeds;
     /** The outcome of each election, by level and number. Empty unless the tree starts elected. */
     private final List<List<ElectedStart>> outcomes = new ArrayList<>();
 
@@ -50,7 +54,7 @@ final class FormedTree {
             ValueInterner sharing,
             GroupLayout layout,
             Plan.Start start) {
-        this.elected = start == Plan.Start.ELECTED;
+        this.elected = start == Plan.Start.AT_REST;
         this.population = population;
         this.settings = settings;
         this.sharing = sharing;
@@ -58,6 +62,9 @@ final class FormedTree {
         this.agents = layout.agents();
         this.groups = layout.groups();
         this.zones = layout.zones();
+        this.seeds = SeedList.of(IntStream.range(0, SEEDS)
+                .mapToObj(seed -> Population.address((int) ((seed + 0.5) * agents / SEEDS)))
+                .toList());
         rosters.addAll(IntStream.range(0, groups)
                 .parallel()
                 .mapToObj(group -> population.roster(first(group), first(group + 1)))
@@ -227,6 +234,11 @@ final class FormedTree {
             group++;
         }
         return group;
+    }
+
+    /** Returns the seeds that all agents are configured with. They are spread over the zones, as an operator's are. */
+    SeedList seeds() {
+        return seeds;
     }
 
     /** Returns the members of an agent's group. */

@@ -170,7 +170,7 @@ public final class Simulation {
             Checkpointer checkpointer) {
         long startNanos = System.nanoTime();
         long heap = options.measuresHeap() ? heap() : 0;
-        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), observer);
+        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), plan.timing(), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
@@ -202,7 +202,7 @@ public final class Simulation {
             Plan plan = plan(old, next == null ? old : next, options, null);
             if (next != null) {
                 boolean counted = saved.head().whole() && isCounted(next);
-                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
+                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, plan.timing(), RunObserver.NONE));
             }
             EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, RunObserver.NONE);
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
@@ -261,7 +261,7 @@ public final class Simulation {
                 options.threads(),
                 options.shardSize(scenario.places(), scenario.timing()),
                 now.network().conditions(options.seed()),
-                scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
+                scenario.bootstrap().isAtRest() ? Plan.Start.AT_REST : Plan.Start.FORMED,
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
                 scenario.needsExtension(),
@@ -382,6 +382,7 @@ public final class Simulation {
                 scenario.network().loss(),
                 options,
                 tracker.slowest(),
+                tracker.slowestTimes(),
                 tracker.distribution(),
                 elapsed,
                 (figures.sent() - before.sent()) * perAgent,

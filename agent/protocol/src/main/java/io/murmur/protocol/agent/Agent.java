@@ -99,9 +99,9 @@ public final class Agent {
     }
 
     /** Starts as a member of a swarm that has long been idle, with gossip backed off. For simulations. */
-    public void startIdle(long nowNanos) {
+    public void startIdle(long nowNanos, SeedList seeds) {
         gossip.backOff();
-        start(nowNanos, SeedList.of(List.of()));
+        start(nowNanos, seeds);
     }
 
     /** Handles a datagram that carries no timestamp. */

@@ -49,12 +49,7 @@ public final class SwarmDiscovery {
     public void seeds(SeedList list) {
         Address self = local.self().address();
         boolean none = seeds.isEmpty();
-        seeds = list.addresses().isEmpty()
-                ? List.of()
-                : list.addresses().stream()
-                        .filter(address -> !address.equals(self))
-                        .distinct()
-                        .toList();
+        seeds = list.without(self);
         required = list.namesOthersThan(self);
         if (attempts > 0 && none && !seeds.isEmpty()) {
             attempts = 0;
