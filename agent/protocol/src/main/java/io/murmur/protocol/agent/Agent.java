@@ -13,6 +13,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.WriteRejection;
@@ -31,7 +32,6 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
-import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Malformed;
 import java.util.List;
@@ -53,9 +53,11 @@ public final class Agent {
     private final Settings settings;
     private final Membership membership;
     private final Gossip gossip;
-    private final EntryWriter writes;
     private final Extension extension;
-    private final DatagramHandler handler;
+    private final Signer signer;
+    private final State initialHome;
+    /** Null until the agent writes, or its clock is compared with another. */
+    private @Nullable EntryWriter writes;
 
     /**
      * Creates an agent. It is inactive until {@link #start}.
@@ -83,8 +85,29 @@ public final class Agent {
         this.extension = extension.of(local);
         this.membership = new Membership(local, settings.membership(), this.extension);
         this.gossip = new Gossip(local, settings.gossip(), membership, this.extension);
-        this.writes = new EntryWriter(local, settings, identity.signer(), gossip, this.extension, home);
-        this.handler = new DatagramHandler(local, membership, gossip, this.extension);
+        this.signer = identity.signer();
+        this.initialHome = home;
+    }
+
+    AgentContext local() {
+        return local;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    Gossip gossip() {
+        return gossip;
+    }
+
+    private EntryWriter writes() {
+        EntryWriter known = writes;
+        if (known == null) {
+            known = new EntryWriter(local, settings, signer, gossip, extension, initialHome);
+            writes = known;
+        }
+        return known;
     }
 
     // --- inputs ----------------------------------------------------------------------------------------------------
@@ -128,12 +151,9 @@ public final class Agent {
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
             if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX) {
                 local.clockSkew().onTimestamp(datagram.sender(), from.address(), sentMillis);
-                writes.repairVersions();
+                writes().repairVersions();
             }
-            if (isJoinResponse(datagram) && extension.mayEnter(datagram.group())) {
-                join(datagram.group());
-            }
-            handler.handle(datagram, from);
+            DatagramHandler.handle(this, datagram, from);
             boolean claimed = settle();
             boolean wrote = expireKeys();
             if (claimed || wrote || datagram.hasUpdates()) {
@@ -147,7 +167,7 @@ public final class Agent {
         boolean claimed = false;
         extension.settle();
         for (PendingActions pending = local.drainPending(); pending != null; pending = local.drainPending()) {
-            pending.entries().forEach(writes::write);
+            pending.entries().forEach(writes()::write);
             pending.claims().forEach(this::claim);
             claimed |= !pending.claims().isEmpty();
             extension.settle();
@@ -170,22 +190,6 @@ public final class Agent {
         }
     }
 
-    /** Returns whether this agent is waiting for a group and the datagram is a join response. */
-    private boolean isJoinResponse(DatagramReader datagram) {
-        return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && datagram.contains(DatagramLayout.KNOWN);
-    }
-
-    /** Enters the group that responded, and announces this agent to its members. */
-    private void join(long group) {
-        if (!extension.entersGroup(group)) {
-            local.changeGroup(group, local.roster());
-        }
-        if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
-            local.state(local.state().carried());
-        }
-        local.claim(local.self());
-    }
-
     /**
      * Reports a system suspend or a wall-clock step. Timers and leases use input time, which is monotonic and includes
      * suspends. Versions use the wall clock, because other agents compare them with their own.
@@ -195,7 +199,7 @@ public final class Agent {
      */
     public void clock(long nowNanos, long sleptNanos, long wallAheadNanos) {
         local.now(nowNanos);
-        if (writes.onClockChange(sleptNanos, wallAheadNanos)) {
+        if (writes().onClockChange(sleptNanos, wallAheadNanos)) {
             settle();
         }
     }
@@ -210,7 +214,9 @@ public final class Agent {
         long turn = Timer.turn(token);
         switch (Timer.kind(token)) {
             case Timer.ROUND -> {
-                writes.adoptAbandoned();
+                if (writes != null) {
+                    writes.adoptAbandoned();
+                }
                 gossip.round(turn);
                 runPending();
             }
@@ -225,7 +231,7 @@ public final class Agent {
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
             case Timer.WATERMARK -> gossip.onWatermarkTimer(Departure.earliestMillis(dead()));
             case Timer.CONTENT -> gossip.contents().fire();
-            case Timer.EXPIRY -> writes.onExpiryTimer(turn);
+            case Timer.EXPIRY -> writes().onExpiryTimer(turn);
             default -> {
                 if (Timer.kind(token) < Timer.EXTENSION) {
                     throw new IllegalArgumentException("unknown timer token: " + token);
@@ -240,12 +246,12 @@ public final class Agent {
 
     /** Expires the keys that are due. Returns whether this caused a write. */
     private boolean expireKeys() {
-        return gossip.merger().expirer() != null && writes.expireKeys();
+        return gossip.merger().expirer() != null && writes().expireKeys();
     }
 
     /** Finishes an input: requests missing content, and expedites the next round if there are fresh updates. */
     private void followUp() {
-        gossip.contents().sendRequests();
+        gossip.requestContents();
         if (gossip.fresh()) {
             gossip.expedite();
         } else if (membership.fresh()) {
@@ -272,7 +278,7 @@ public final class Agent {
      */
     public Outcome put(long nowNanos, byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes.put(key, value, scope, context));
+        return finishWrite(writes().put(key, value, scope, context));
     }
 
     /** Deletes a key. Readers stop seeing it at once; its tombstone is kept for the retention period. */
@@ -283,7 +289,7 @@ public final class Agent {
     /** Deletes a key as part of a trace. */
     public Outcome delete(long nowNanos, byte[] key, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes.delete(key, scope, context));
+        return finishWrite(writes().delete(key, scope, context));
     }
 
     /** Writes an entry, optionally with a lifetime. */
@@ -301,12 +307,12 @@ public final class Agent {
      */
     public BatchOutcome write(long nowNanos, List<EntryDraft> drafts, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes.write(drafts, context));
+        return finishWrite(writes().write(drafts, context));
     }
 
     private <T> T finishWrite(T outcome) {
         settle();
-        writes.expireKeys();
+        writes().expireKeys();
         followUp();
         return outcome;
     }
@@ -407,7 +413,7 @@ public final class Agent {
      * a host of many agents calls this on the next few in a row to overlap their cache misses.
      */
     public int prefetch() {
-        return local.prefetch() + gossip.prefetch() + membership.prefetch();
+        return local.prefetch() + gossip.prefetch() + membership.prefetch() + extension.prefetch();
     }
 
     /**
@@ -443,12 +449,12 @@ public final class Agent {
 
     /** Returns the expiry index of {@link #state}. Readers must use it to hide expired entries. */
     public ExpiryIndex expiries() {
-        return writes.expiries();
+        return gossip.merger().expiries();
     }
 
     /** Returns the entries of {@link Scope#AGENT}. */
     public State home() {
-        return writes.home();
+        return writes == null ? initialHome : writes.home();
     }
 
     public Extension extension() {

@@ -1,10 +1,8 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -13,104 +11,115 @@ import io.murmur.protocol.wire.Message;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
 final class DatagramHandler {
-    private final AgentContext local;
-    private final Membership membership;
-    private final Gossip gossip;
-    private final Extension extension;
-
-    DatagramHandler(AgentContext local, Membership membership, Gossip gossip, Extension extension) {
-        this.local = local;
-        this.membership = membership;
-        this.gossip = gossip;
-        this.extension = extension;
-    }
+    private DatagramHandler() {}
 
     /**
      * Applies claims and entries first, because the other messages depend on them. Handles a digest last, so that the
      * response reflects the merged state.
      */
-    void handle(DatagramReader datagram, Endpoint from) {
-        if (extension.intercepts(datagram, from)) {
+    static void handle(Agent agent, DatagramReader datagram, Endpoint from) {
+        if (isJoinResponse(agent.local(), datagram) && agent.extension().mayEnter(datagram.group())) {
+            join(agent, datagram.group());
+        }
+        if (agent.extension().intercepts(datagram, from)) {
             return;
         }
-        boolean own = isOfOwnGroup(datagram);
-        Reply reply = local.tools().reply().reset(local, from, own ? datagram.reach() : Scope.SWARM);
+        boolean own = isOfOwnGroup(agent, datagram);
+        Reply reply = agent.local().tools().reply().reset(agent.local(), from, own ? datagram.reach() : Scope.SWARM);
         if (!own) {
-            extension.receivedFromOtherGroup(datagram, reply);
+            agent.extension().receivedFromOtherGroup(datagram, reply);
         }
         if (datagram.hasUpdates()) {
-            if (isOfOwnGroup(datagram)) {
-                membership.applyClaims(datagram, from.address());
+            if (isOfOwnGroup(agent, datagram)) {
+                agent.membership().applyClaims(datagram, from.address());
             }
-            gossip.merger().mergeReceived(datagram, reply);
+            agent.gossip().merger().mergeReceived(datagram, reply);
         }
         int digest = -1;
         for (int i = 0; i < datagram.size(); i++) {
             if (datagram.kind(i) == DatagramLayout.DIGEST) {
                 digest = i;
             } else {
-                handle(i, datagram, reply);
+                handle(agent, i, datagram, reply);
             }
         }
         if (digest >= 0) {
-            gossip.onDigest(datagram.number(digest), reply, datagram);
-            compareRosters(datagram, reply);
+            agent.gossip().onDigest(datagram.number(digest), reply, datagram);
+            compareRosters(agent, datagram, reply);
         }
         reply.flush();
     }
 
+    /** Returns whether the agent is waiting for a group and the datagram is a join response. */
+    private static boolean isJoinResponse(AgentContext local, DatagramReader datagram) {
+        return local.lifecycle() == Lifecycle.JOINING && local.group() == 0 && datagram.contains(DatagramLayout.KNOWN);
+    }
+
+    /** Enters the group that responded, and announces the agent to its members. */
+    private static void join(Agent agent, long group) {
+        AgentContext local = agent.local();
+        if (!agent.extension().entersGroup(group)) {
+            local.changeGroup(group, local.roster());
+        }
+        if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
+            local.state(local.state().carried());
+        }
+        local.claim(local.self());
+    }
+
     /** Returns whether the sender is in this agent's group. Handling a message may change the group. */
-    private boolean isOfOwnGroup(DatagramReader datagram) {
-        return datagram.group() == local.group() && (local.group() != 0 || !extension.formsGroups());
+    private static boolean isOfOwnGroup(Agent agent, DatagramReader datagram) {
+        return datagram.group() == agent.local().group()
+                && (agent.local().group() != 0 || !agent.extension().formsGroups());
     }
 
     /** Handles the frequent messages, which are read in place. */
-    private void handle(int index, DatagramReader datagram, Reply reply) {
+    private static void handle(Agent agent, int index, DatagramReader datagram, Reply reply) {
         switch (datagram.kind(index)) {
             case DatagramLayout.SAME -> {
-                gossip.onSame(datagram.number(index), reply, datagram);
-                compareRosters(datagram, reply);
+                agent.gossip().onSame(datagram.number(index), reply, datagram);
+                compareRosters(agent, datagram, reply);
             }
             case DatagramLayout.DIFFERS -> {
-                gossip.onDiffers(datagram.number(index), reply, datagram);
-                compareRosters(datagram, reply);
+                agent.gossip().onDiffers(datagram.number(index), reply, datagram);
+                compareRosters(agent, datagram, reply);
             }
-            case DatagramLayout.OFFER -> gossip.repair().offer(datagram.offer(index), reply);
+            case DatagramLayout.OFFER -> agent.gossip().onOffer(index, datagram, reply);
             case DatagramLayout.PING -> {
-                membership.onPing(datagram.number(index), datagram.target(index), datagram, reply);
-                compareDigests(datagram, reply);
+                agent.membership().onPing(datagram.number(index), datagram.target(index), datagram, reply);
+                compareDigests(agent, datagram, reply);
             }
             case DatagramLayout.ACK -> {
                 reply.flush();
-                membership.onAck(datagram.number(index), datagram.sender());
-                compareDigests(datagram, reply);
+                agent.membership().onAck(datagram.number(index), datagram.sender());
+                compareDigests(agent, datagram, reply);
             }
-            case DatagramLayout.EXTENSION -> extension.receive(index, datagram, reply);
-            default -> handle(datagram.message(index), datagram, reply);
+            case DatagramLayout.EXTENSION -> agent.extension().receive(index, datagram, reply);
+            default -> handle(agent, datagram.message(index), datagram, reply);
         }
     }
 
-    private void handle(Message message, DatagramReader datagram, Reply reply) {
+    private static void handle(Agent agent, Message message, DatagramReader datagram, Reply reply) {
         switch (message) {
             case Message.Push _, Message.Update _, Message.Known _ -> {} // already applied
-            case Message.Want want -> gossip.repair().onWant(want, reply, datagram);
-            case Message.Fragment fragment -> gossip.onFragment(fragment, reply, datagram);
-            case Message.Nodes nodes -> gossip.repair().nodes(nodes, reply, datagram);
-            case Message.Leaves leaves -> gossip.repair().leaves(leaves, reply, datagram);
-            case Message.Fetch fetch -> gossip.contents().serve(fetch, reply);
-            case Message.Chunk chunk -> gossip.onChunk(chunk, reply, datagram.sender());
+            case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
+            case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
+            case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
+            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
+            case Message.Fetch fetch -> agent.gossip().contents().serve(fetch, reply);
+            case Message.Chunk chunk -> agent.gossip().onChunk(chunk, reply, datagram.sender());
             case Message.Join join -> {
-                if (!extension.handlesJoin(join, datagram, reply)) {
-                    membership.onJoin(join, datagram.sender(), isOfOwnGroup(datagram), reply);
+                if (!agent.extension().handlesJoin(join, datagram, reply)) {
+                    agent.membership().onJoin(join, datagram.sender(), isOfOwnGroup(agent, datagram), reply);
                 }
             }
             case Message.Rosters rosters -> {
-                if (isOfOwnGroup(datagram) && membership.comparesRosters()) {
-                    membership.rosters().compare(rosters, reply);
+                if (isOfOwnGroup(agent, datagram) && agent.membership().comparesRosters()) {
+                    agent.membership().rosters().compare(rosters, reply);
                 }
             }
-            case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
-            case Message.PingRequest request -> membership.onPingRequest(request, datagram.sender(), reply);
+            case Message.Nack nack -> agent.membership().prober().onNack(nack, datagram.sender());
+            case Message.PingRequest request -> agent.membership().onPingRequest(request, datagram.sender(), reply);
             case Message.Digest _,
                     Message.Same _,
                     Message.Differs _,
@@ -121,16 +130,16 @@ final class DatagramHandler {
         }
     }
 
-    private void compareDigests(DatagramReader datagram, Reply reply) {
-        gossip.compareRoots(datagram, reply.reach());
-        compareRosters(datagram, reply);
+    private static void compareDigests(Agent agent, DatagramReader datagram, Reply reply) {
+        agent.gossip().compareRoots(datagram, reply.reach());
+        compareRosters(agent, datagram, reply);
     }
 
-    private void compareRosters(DatagramReader datagram, Reply reply) {
-        if (isOfOwnGroup(datagram)
-                && datagram.rosterDigest() != local.roster().digest()
-                && membership.comparesRosters()) {
-            membership.rosters().differs(datagram, reply);
+    private static void compareRosters(Agent agent, DatagramReader datagram, Reply reply) {
+        if (isOfOwnGroup(agent, datagram)
+                && datagram.rosterDigest() != agent.local().roster().digest()
+                && agent.membership().comparesRosters()) {
+            agent.membership().rosters().differs(datagram, reply);
         }
     }
 }

@@ -75,6 +75,9 @@ final class DeliveryDelay {
     }
 
     private boolean direct() {
-        return Spread.of(settings.fanout(), Math.max(1, local.peers()), 0).direct();
+        return local.tools()
+                .round()
+                .spread(settings.fanout(), Math.max(1, local.peers()), 0)
+                .direct();
     }
 }

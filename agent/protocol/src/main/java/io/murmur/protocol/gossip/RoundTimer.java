@@ -12,7 +12,7 @@ final class RoundTimer {
 
     private final AgentContext local;
     private final GossipSettings settings;
-    private long turn;
+    private int turn;
     private long dueNanos = Long.MAX_VALUE;
     private long roundNanos = Long.MIN_VALUE;
     private int quiet;
@@ -42,7 +42,7 @@ final class RoundTimer {
 
     /** Returns whether the timer that fired is the latest one, and if so consumes it. */
     boolean isDue(long firedTurn) {
-        if (firedTurn != turn) {
+        if ((int) firedTurn != turn) {
             return false;
         }
         dueNanos = Long.MAX_VALUE;

@@ -67,4 +67,9 @@ public interface Host {
     default void exchanged(int exchange, long peer, Event.Agreement agreement, long durationNanos) {
         observe(new Event.ExchangeCompleted(exchange, peer, agreement, durationNanos));
     }
+
+    /** Reports a gossip round. Can be overridden for the same reason. */
+    default void roundStarted(int contacts, int rumours) {
+        observe(new Event.RoundStarted(contacts, rumours));
+    }
 }

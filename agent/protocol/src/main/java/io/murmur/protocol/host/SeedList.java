@@ -21,6 +21,11 @@ public record SeedList(List<Address> configured, boolean unresolved, List<Addres
         return new SeedList(configured, false, List.of());
     }
 
+    /** Returns whether there is no seed, nor a name that may resolve to one. */
+    public boolean isEmpty() {
+        return configured.isEmpty() && !unresolved && remembered.isEmpty();
+    }
+
     /** Returns the configured and the remembered addresses, each once. */
     public List<Address> addresses() {
         return remembered.isEmpty()

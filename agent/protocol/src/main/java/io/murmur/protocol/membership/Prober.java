@@ -44,7 +44,7 @@ public final class Prober {
 
     private @Nullable Probe open;
     private int sequence;
-    private long turn;
+    private int turn;
     private int slot;
     private int stride = 1;
     private int remaining;
@@ -67,7 +67,7 @@ public final class Prober {
 
     /** Handles the probe interval timer. */
     public void onInterval(long firedTurn) {
-        if (firedTurn != turn) {
+        if ((int) firedTurn != turn) {
             return;
         }
         Member target = nextTarget();
@@ -107,7 +107,7 @@ public final class Prober {
                 shuffle(slots);
             }
             Member member = roster.at(slot);
-            slot = (int) (((long) slot + stride) % slots);
+            slot = (slot + stride) % slots;
             remaining--;
             if (member != null && member.status().live() && member.id() != local.id()) {
                 return member;
@@ -143,7 +143,7 @@ public final class Prober {
     /** Probes a new suspect, unless that is under way or many probes are in flight. */
     void probeEagerly(Member suspect) {
         int own = count(probe -> probe.request == null);
-        if (own < EAGER_MAX && count(probe -> probe.request == null && probe.target.id() == suspect.id()) == 0) {
+        if (own < EAGER_MAX && count(probe -> probe.request == null && probe.targetId == suspect.id()) == 0) {
             start(newProbe(suspect));
         }
     }
@@ -224,7 +224,7 @@ public final class Prober {
     private void ping(Probe probe, @Nullable Member current) {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
-        datagram.ping(probe.sequence, probe.target.id());
+        datagram.ping(probe.sequence, probe.targetId);
         if (probe.check != null) {
             datagram.update(probe.check.carried, local.id());
         } else if (current != null && current.status() == Status.SUSPECT) {
@@ -257,7 +257,7 @@ public final class Prober {
             respond(probe, probe.request, false);
         } else if (!probe.retried) {
             probe.retried = true;
-            ping(probe, local.roster().find(probe.target.id()));
+            ping(probe, local.roster().find(probe.targetId));
             if (probe.check == null || probe.check.usesRelays()) {
                 requestRelays(probe);
             }
@@ -274,11 +274,11 @@ public final class Prober {
         int wanted = relays();
         for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
             Member relay = local.randomPeer();
-            if (relay != null && relay.id() != probe.target.id() && probe.relayIndex(relay.id()) < 0) {
+            if (relay != null && relay.id() != probe.targetId && probe.relayIndex(relay.id()) < 0) {
                 probe.relays = Arrays.copyOf(probe.relays, probe.relays.length + 1);
                 probe.relays[probe.relays.length - 1] = relay.id();
                 DatagramWriter datagram = local.open(relay.address());
-                datagram.write(new Message.PingRequest(probe.sequence, probe.target.id(), probe.target.address()));
+                datagram.write(new Message.PingRequest(probe.sequence, probe.targetId, probe.target.address()));
                 if (probe.check instanceof Suspicion suspicion) { // so that the relay's ping carries it too
                     datagram.update(suspicion.claim, suspicion.source);
                 }
@@ -300,7 +300,7 @@ public final class Prober {
 
     private void fail(Probe probe) {
         local.observe(
-                new Event.ProbeCompleted(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
+                new Event.ProbeCompleted(probe.targetId, ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         if (probe.check == null) {
             // a nack proves that the local link works; each missing one suggests a local problem
             changeAwareness(probe.relays.length > 0 ? probe.relays.length - probe.nacks() : 1);
@@ -311,7 +311,7 @@ public final class Prober {
     @Nullable
     Check onAck(int number, long sender) {
         Probe probe = find(number);
-        if (probe == null || (sender != probe.target.id() && probe.relayIndex(sender) < 0)) {
+        if (probe == null || (sender != probe.targetId && probe.relayIndex(sender) < 0)) {
             return null;
         }
         remove(probe);
@@ -322,14 +322,14 @@ public final class Prober {
         if (probe.check == null) {
             changeAwareness(-1);
         }
-        ProbeOutcome outcome = sender == probe.target.id() ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
-        local.observe(new Event.ProbeCompleted(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
+        ProbeOutcome outcome = sender == probe.targetId ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
+        local.observe(new Event.ProbeCompleted(probe.targetId, outcome, local.nowNanos() - probe.startNanos));
         return probe.check;
     }
 
     /** Sends a relay's result, and any refutation by the target, because the requester may have no link to it. */
     private void respond(Probe probe, Probe.Request request, boolean acknowledged) {
-        Member current = local.roster().find(probe.target.id());
+        Member current = local.roster().find(probe.targetId);
         DatagramWriter datagram = local.open(request.address());
         datagram.write(acknowledged ? new Message.Ack(request.sequence()) : new Message.Nack(request.sequence()));
         if (acknowledged && current != null && current.status() == Status.ALIVE && current.incarnation() > 0) {

@@ -47,6 +47,11 @@ public final class SwarmDiscovery {
 
     /** Replaces the seeds. A host that resolves names may call this at any time. */
     public void seeds(SeedList list) {
+        if (list.isEmpty()) {
+            seeds = List.of();
+            required = false;
+            return;
+        }
         Address self = local.self().address();
         boolean none = seeds.isEmpty();
         seeds = list.without(self);
