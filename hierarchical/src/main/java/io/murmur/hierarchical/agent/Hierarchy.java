@@ -45,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
 public final class Hierarchy extends MergingExtension implements LegacyAware, Decider {
-    private final HierarchySettings settings;
     private final LocalGroups groups;
     private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
@@ -98,7 +97,6 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             @Nullable Decisions decisions) {
         super(local);
         this.voting = decisions == null ? null : new VotingProtocols(local, decisions);
-        this.settings = settings;
         this.groups = new LocalGroups(local, settings, store, interner, tree);
         this.treeProtocol = new TreeProtocol(local, settings, groups);
         this.dissemination = new TreeDissemination(local, settings.spread(), settings.intervalNanos(), groups);
@@ -120,7 +118,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
      */
     public int count(long nowNanos) {
         local.now(nowNanos);
-        return treeProtocol.counting().start();
+        return treeProtocol.changes().counting().start();
     }
 
     /** Starts a gather. Its result is emitted as {@code GatherEvent.Completed}, possibly before this call returns. */
@@ -139,7 +137,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     private SwarmQueries queries() {
         if (queries == null) {
-            queries = new SwarmQueries(local, settings, groups, factIndex(), treeProtocol);
+            queries = new SwarmQueries(local, groups.settings(), groups, factIndex(), treeProtocol);
         }
         return queries;
     }
@@ -166,7 +164,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     /** Forgets a lost group throughout the swarm. Returns false if this agent does not know it as lost. */
     public boolean forgetGroup(long nowNanos, long group) {
         local.now(nowNanos);
-        return treeProtocol.top().forget(group);
+        return treeProtocol.changes().top().forget(group);
     }
 
     /** Returns the groups and units in which the agent holds the leader lease at {@code nowNanos}. */
@@ -176,7 +174,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     /** Lets the agent share its swarm with flat agents that have these settings. Must precede the start. */
     public Hierarchy bridging(Settings flat) {
-        bridge = new FlatBridge(local, flat, settings.formation(), groups, treeProtocol.moves());
+        bridge = new FlatBridge(local, flat, groups.settings().formation(), groups, treeProtocol.moves());
         return this;
     }
 
@@ -208,7 +206,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     @Override
     public Values links() {
         if (values == null) {
-            values = new Values(local, groups, settings.intervalNanos());
+            values = new Values(local, groups, groups.settings().intervalNanos());
         }
         return values;
     }
@@ -263,7 +261,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         bridged(FlatBridge::start);
         Descriptor group = tree().unit(0);
         if (group == null) {
-            startup = new Startup(local, settings, groups, treeProtocol.moves());
+            startup = new Startup(local, groups.settings(), groups, treeProtocol.moves());
             startup.start();
         } else if (groups.at(0) == null) {
             groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
@@ -271,8 +269,8 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         if (FactKeeper.isNeeded(local)) {
             keeper().start();
         }
-        scheduleTick(
-                (long) (local.random().nextDouble() * settings.formation().reportNanos())); // stagger the agents' ticks
+        scheduleTick((long) (local.random().nextDouble()
+                * groups.settings().formation().reportNanos())); // stagger the agents' ticks
     }
 
     @Override
@@ -307,8 +305,8 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     public void receive(int index, DatagramReader datagram, Reply reply) {
         int family = datagram.family(index);
         long from = datagram.sender();
-        if (groups.isInUnit() && !Family.isFromAnyAgent(family)) { // those would evict the addresses of unit members
-            groups.addresses().put(from, reply.to());
+        if (groups.isInUnit() && datagram.group() != local.group() && !Family.isFromAnyAgent(family)) {
+            groups.addresses().put(from, reply.to()); // other senders would evict the addresses of unit members
         }
         switch (family) {
             case Family.ELECTION -> inbox().onElectionMessage(index, datagram);
@@ -317,7 +315,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             case Family.SPREAD -> dissemination.receive(datagram.body(index), datagram, reply);
             case Family.TREE -> inbox().onTreeMessage(index, datagram, reply);
             case Family.LEGACY -> inbox().onHello(index, datagram, reply);
-            case Family.TOP -> treeProtocol.onTopMessage(datagram.body(index), datagram, reply);
+            case Family.TOP -> treeProtocol.changes().onTopMessage(datagram.body(index), datagram, reply);
             case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
                 voting().receive(datagram.body(index), from, reply);
             default -> inbox().reject(from, TreeEvent.Reason.MALFORMED);
@@ -359,11 +357,11 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             case TimerKinds.GATHER, TimerKinds.INDEX -> queries().fire(kind);
             case TimerKinds.VALUES -> links().fire(Timer.turn(token), queries().gather());
             case TimerKinds.MERGING, TimerKinds.COUNTERS -> merging().fire(token);
-            case TimerKinds.ORDERS -> treeProtocol.flushOrders();
-            case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
+            case TimerKinds.ORDERS -> treeProtocol.changes().orders().flush();
+            case TimerKinds.COUNT -> treeProtocol.changes().counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
             case TimerKinds.DECISIONS, TimerKinds.AGREEMENT, TimerKinds.CENSUS -> voting().fire(token);
-            case TimerKinds.FAREWELL -> treeProtocol.top().sayFarewell();
+            case TimerKinds.FAREWELL -> treeProtocol.changes().top().sayFarewell();
             default -> groups.fire(kind - TimerKinds.ELECTION, Timer.turn(token));
         }
     }
@@ -438,7 +436,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         }
         dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());
-        scheduleTick(local.random().jittered(settings.formation().reportNanos()));
+        scheduleTick(local.random().jittered(groups.settings().formation().reportNanos()));
     }
 
     private void scheduleTick(long delayNanos) {
@@ -466,12 +464,12 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             }
         }
         groups.heldSeats().forEach(seat -> seat.election().leave(local.nowNanos()));
-        treeProtocol.top().sayFarewell();
+        treeProtocol.changes().top().sayFarewell();
     }
 
     /** Returns whether the units above have removed this agent from their configurations. */
     @Override
     public boolean mayStop() {
-        return treeProtocol.top().mayStop();
+        return treeProtocol.changes().top().mayStop();
     }
 }

@@ -203,6 +203,10 @@ public final class Election {
         }
     }
 
+    public long group() {
+        return context.group;
+    }
+
     public ElectionState state() {
         return context.role().state();
     }

@@ -41,8 +41,7 @@ public final class LocalGroup implements ElectionHost {
     /** Divides the orphan timeout for a member that is not a voter. */
     private static final int NON_VOTER_DIVISOR = 3;
 
-    private final int level;
-    private final long group;
+    private final byte level;
     private final Election election;
     private final long replaced;
     private long enteredNanos;
@@ -89,8 +88,7 @@ public final class LocalGroup implements ElectionHost {
             LocalGroups groups,
             ElectionSettings settings,
             int priority) {
-        this.level = level;
-        this.group = group;
+        this.level = (byte) level;
         this.replaced = replaced;
         this.enteredNanos = local.nowNanos();
         this.local = local;
@@ -110,7 +108,7 @@ public final class LocalGroup implements ElectionHost {
     }
 
     public long group() {
-        return group;
+        return election.group();
     }
 
     public Election election() {
@@ -175,7 +173,7 @@ public final class LocalGroup implements ElectionHost {
     }
 
     private long generation() {
-        return (group & 0xFFFF) << GENERATION_SHIFT;
+        return (group() & 0xFFFF) << GENERATION_SHIFT;
     }
 
     /** Returns whether this agent is the leader. It may act for the group only while {@link #acts} is true. */
@@ -215,7 +213,7 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the number of voters that hold no seat. A new leader has yet to hear from some of these members. */
     public int impliedMembers() {
         Configuration voters = election.configuration();
-        long seats = Arrays.stream(groups.seatHolders(group).toArray())
+        long seats = Arrays.stream(groups.seatHolders(group()).toArray())
                 .filter(voters::contains)
                 .count();
         return voters.members().size() - (int) seats;
@@ -263,7 +261,7 @@ public final class LocalGroup implements ElectionHost {
 
     /** Returns the election's term as a term of the swarm, which it is while this group is the top. */
     public SwarmTerm swarmTerm() {
-        return new SwarmTerm(group, election.term());
+        return new SwarmTerm(group(), election.term());
     }
 
     /**
@@ -314,7 +312,7 @@ public final class LocalGroup implements ElectionHost {
 
     private void writeAddresses(List<Contact> members, DatagramWriter datagram) {
         if (!members.isEmpty()) {
-            datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group, members)));
+            datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group(), members)));
         }
     }
 
@@ -359,12 +357,12 @@ public final class LocalGroup implements ElectionHost {
 
     @Override
     public boolean persist(long term, long vote) {
-        return groups.store().persist(group, term, vote);
+        return groups.store().persist(group(), term, vote);
     }
 
     @Override
     public boolean persist(Configuration configuration) {
-        boolean kept = groups.store().persist(group, configuration);
+        boolean kept = groups.store().persist(group(), configuration);
         if (kept && addresses != null) {
             addresses.setMembers(configuration.members(), local.nowNanos());
         }
@@ -385,6 +383,6 @@ public final class LocalGroup implements ElectionHost {
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }
-        local.observe(new TreeEvent.Elected(level, group, event));
+        local.observe(new TreeEvent.Elected(level, group(), event));
     }
 }

@@ -48,6 +48,10 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         this.swarmTerm = preformed ? interner.intern(SwarmTerm.of(tree.chain().getLast())) : store.swarmTerm();
     }
 
+    public HierarchySettings settings() {
+        return settings;
+    }
+
     public KnownTree tree() {
         return tree;
     }

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.report;
 
-import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
@@ -28,7 +27,6 @@ public final class Reports {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final AgentContext local;
-    private final HierarchySettings settings;
     private final LocalGroups groups;
     private final LegacyDetector legacy;
 
@@ -38,17 +36,16 @@ public final class Reports {
     /** Null until this agent leads a group or answers for one. */
     private @Nullable Summaries summaries;
     /** The highest level with a reachable leader, or -1. */
-    private int reach = -1;
+    private byte reach = -1;
     /** Whether the top leader considers every agent reachable. */
     private boolean whole;
     /** When an agent was last unreachable. Used only by the top leader. */
     private long absentNanos = NEVER;
 
-    public Reports(AgentContext local, HierarchySettings settings, LocalGroups groups) {
+    public Reports(AgentContext local, LocalGroups groups) {
         this.local = local;
-        this.settings = settings;
         this.groups = groups;
-        this.legacy = new LegacyDetector(local, settings, groups);
+        this.legacy = new LegacyDetector(local, groups);
     }
 
     /** Returns the detector that uses the reports to find agents of older releases. */
@@ -58,14 +55,14 @@ public final class Reports {
 
     public DirectorySync directories() {
         if (sync == null) {
-            sync = new DirectorySync(local, groups, settings);
+            sync = new DirectorySync(local, groups, groups.settings());
         }
         return sync;
     }
 
     public Summaries summaries() {
         if (summaries == null) {
-            summaries = new Summaries(local, groups, settings);
+            summaries = new Summaries(local, groups, groups.settings());
         }
         return summaries;
     }
@@ -94,7 +91,7 @@ public final class Reports {
      * hold-down period. Otherwise the flag would flap while the tree grows, or while a new leader learns of its groups.
      */
     public void leadsUpTo(int level) {
-        reach = level;
+        reach = (byte) level;
         LocalGroup membership = groups.at(level);
         boolean acts = membership != null
                 && membership.acts()
@@ -102,31 +99,30 @@ public final class Reports {
         if (!acts || absentNanos == NEVER || summaries().of(level).absent()) {
             absentNanos = local.nowNanos();
         }
-        whole = local.nowNanos() - absentNanos >= settings.formation().holdDownNanos();
+        whole = local.nowNanos() - absentNanos >= groups.settings().formation().holdDownNanos();
     }
 
     /** Assumes that every leader is reachable, and has been for the hold-down period. */
     public void assumeWhole() {
-        reach = groups.tree().top();
+        reach = (byte) groups.tree().top();
         whole = true;
-        absentNanos = local.nowNanos() - settings.formation().holdDownNanos();
+        absentNanos = local.nowNanos() - groups.settings().formation().holdDownNanos();
     }
 
     /** Reports to the leader of a group. */
     public void report(LocalGroup membership) {
         Contact leader = leader(membership);
         if (leader == null) {
-            reach = membership.level() - 1;
+            reach = (byte) (membership.level() - 1);
             absentNanos = local.nowNanos();
             return;
         }
         absentNanos = local.nowNanos();
-        reach = cappedReach(membership, Math.max(reach, membership.level()));
+        reach = (byte) cappedReach(membership, Math.max(reach, membership.level()));
         Summary summary = membership.level() == 0
                 ? Summaries.own(local, groups)
                 : summaries().of(membership.level() - 1);
         groups.tree(groups.tree().knowing(groups.tree().replicatedLevel(membership.level(), local.id())));
-        groups.reportedTo(leader.id());
         TreeMessage.Report report = new TreeMessage.Report(
                 membership.level(),
                 membership.group(),
@@ -137,6 +133,7 @@ public final class Reports {
                 groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
         legacy.annotate(membership, leader.id(), datagram);
+        groups.reportedTo(leader.id());
         TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
     }
@@ -161,7 +158,8 @@ public final class Reports {
      */
     private @Nullable Contact leader(LocalGroup membership) {
         Contact leader = membership.leader();
-        boolean late = membership.leaderlessNanos() > 2 * settings.formation().reportNanos();
+        boolean late =
+                membership.leaderlessNanos() > 2 * groups.settings().formation().reportNanos();
         if (!late && (leader != null || membership.election().votes())) {
             return leader;
         }
@@ -246,7 +244,7 @@ public final class Reports {
     /** Applies a leader's update about the units above. */
     public void onAbove(TreeMessage.Above above, long from, Reply reply) {
         if (directories().above(above, from, reply)) {
-            reach = above.reach();
+            reach = (byte) above.reach();
             whole = above.whole();
             Descriptor unit = above.unit();
             LocalGroup membership = groups.of(unit.group());

@@ -12,6 +12,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +43,14 @@ final class Announcements {
     private final int timer;
     private final Budget budget;
     private final UpdateRate rate;
-    private List<Announcement> open = List.of();
+
+    /** The open announcements, oldest first. They link to each other, because nearly every agent has just one. */
+    private @Nullable Announcement first;
+
+    private @Nullable Announcement last;
+    private int size;
     private int losslessRounds;
-    private long turn;
+    private int turn;
     private boolean scheduled;
 
     private static final class Announcement {
@@ -53,6 +59,9 @@ final class Announcements {
         int round;
 
         final boolean missed;
+
+        @Nullable
+        Announcement next;
 
         Announcement(Entry entry, int delayRounds, boolean missed) {
             this.missed = missed;
@@ -91,11 +100,11 @@ final class Announcements {
 
     /** Returns whether there is capacity for another entry. */
     boolean ready() {
-        return open.size() < settings.announcedMax();
+        return size < settings.announcedMax();
     }
 
     boolean isEmpty() {
-        return open.isEmpty();
+        return size == 0;
     }
 
     /**
@@ -116,14 +125,37 @@ final class Announcements {
     }
 
     private void add(Entry entry, int delayRounds, boolean missed) {
-        if (open.isEmpty()) {
-            open = new ArrayList<>(1);
-        } else if (open.size() >= 2L * settings.announcedMax()) {
+        if (size >= 2L * settings.announcedMax()) {
             return;
         }
         int delay = rate.isStreaming() ? Math.clamp(delayRounds, 1, STREAM_DELAY_ROUNDS_MAX) : delayRounds;
-        open.add(new Announcement(entry, delay, missed));
+        append(new Announcement(entry, delay, missed));
         schedule();
+    }
+
+    private void append(Announcement announcement) {
+        if (last == null) {
+            first = announcement;
+        } else {
+            last.next = announcement;
+        }
+        last = announcement;
+        size++;
+    }
+
+    private void removeIf(Predicate<Announcement> done) {
+        Announcement each = first;
+        first = null;
+        last = null;
+        size = 0;
+        while (each != null) {
+            Announcement next = each.next;
+            each.next = null;
+            if (!done.test(each)) {
+                append(each);
+            }
+            each = next;
+        }
     }
 
     /** Records that the multicast missed this agent or a peer. */
@@ -133,18 +165,16 @@ final class Announcements {
 
     /** Runs one round. */
     void fire(long firedTurn) {
-        if (firedTurn != turn) {
+        if ((int) firedTurn != turn) {
             return;
         }
         scheduled = false;
-        open.removeIf(each -> each.round >= 0 && !isCurrent(each.entry));
+        removeIf(each -> each.round >= 0 && !isCurrent(each.entry));
         sendRound();
         int rounds = isLossless() ? 1 : settings.announcements().size();
-        open.removeIf(each -> ++each.round >= rounds);
+        removeIf(each -> ++each.round >= rounds);
         losslessRounds = rate.isStreaming() || isLossless() ? Math.min(losslessRounds + 1, LOSSLESS_ROUNDS) : 0;
-        if (open.isEmpty()) {
-            open = List.of();
-        } else {
+        if (!isEmpty()) {
             schedule();
         }
     }
@@ -162,7 +192,7 @@ final class Announcements {
             scheduled = true;
             long delayNanos =
                     rate.isStreaming() ? local.limiter().budget().intervalNanos() : settings.announcementNanos();
-            local.schedule(delayNanos, Timer.token(timer, ++turn));
+            local.schedule(delayNanos, Timer.token(timer, Integer.toUnsignedLong(++turn)));
         }
     }
 
@@ -176,7 +206,7 @@ final class Announcements {
         List<Route> routes = new ArrayList<>(1);
         List<Entry> missed = new ArrayList<>(0);
         boolean anyMissed = false;
-        for (Announcement each : open) {
+        for (Announcement each = first; each != null; each = each.next) {
             if (each.round >= 0) {
                 route(routes, TimeSlot.of(each.entry), each.round).entries.add(each.entry);
             }
@@ -196,7 +226,7 @@ final class Announcements {
         if (!others.isEmpty() || !peers.isEmpty()) {
             boolean needed = anyMissed || rate.isStreaming();
             int contacts = others.send(local, budget::maySend) + peers.send(local, () -> budget.mayOffer(needed));
-            local.observe(new SpreadEvent.Announced(contacts, open.size()));
+            local.observe(new SpreadEvent.Announced(contacts, size));
         }
     }
 
