@@ -10,8 +10,8 @@ import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.FaultSummary;
 import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.Incident;
+import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
-import io.murmur.sim.run.Times;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.Metric;
 import io.murmur.sim.signal.SpanStatistics;
@@ -141,7 +141,7 @@ public final class JsonResults {
         rounds.put("p99", result.rounds().p99());
         rounds.put("p9999", result.rounds().p9999());
         rounds.put("p100", result.rounds().p100());
-        putTimes(result.times(), node.putObject("millis"));
+        putTimes(result.nanos(), node.putObject("millis"));
         putUpdates(result, node.putObject("updates"));
         node.put("elapsedRounds", result.elapsedRounds());
         node.put("datagramsPerAgent", result.datagramsPerAgent());
@@ -199,7 +199,7 @@ public final class JsonResults {
         updates.put("maxMillis", isTimed ? millis(result.updates().maxNanos()) : null);
     }
 
-    private static void putTimes(Times times, ObjectNode node) {
+    private static void putTimes(Reach times, ObjectNode node) {
         node.put("p50", millis(times.p50()));
         node.put("p99", millis(times.p99()));
         node.put("p9999", millis(times.p9999()));

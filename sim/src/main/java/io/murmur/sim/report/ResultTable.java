@@ -5,8 +5,8 @@ import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.Options;
+import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
-import io.murmur.sim.run.Times;
 import io.murmur.sim.run.Updates;
 import io.murmur.sim.scenario.Bootstrap;
 import java.io.PrintWriter;
@@ -106,7 +106,7 @@ public final class ResultTable {
     }
 
     private void spreadInTime(Result result) {
-        Times times = result.times();
+        Reach times = result.nanos();
         Updates updates = result.updates();
         row("time to reach 50 % of agents", millis(times.p50()), updates.count() > 1 ? "the slowest update" : "");
         row("time to reach 99 %", millis(times.p99()), "");
@@ -209,7 +209,7 @@ public final class ResultTable {
             row("rounds, worst", rounds(rounds.max()), "");
         }
         times(results.stream()
-                .map(Result::times)
+                .map(Result::nanos)
                 .filter(times -> times.p100() >= 0)
                 .toList());
         row("datagrams sent per agent, mean", number(mean(results, Result::datagramsPerAgent)), "");
@@ -238,12 +238,12 @@ public final class ResultTable {
         out.flush();
     }
 
-    private void times(List<Times> all) {
+    private void times(List<Reach> all) {
         if (!all.isEmpty()) {
-            row("time to reach 50 % of agents, mean", millis(Math.round(mean(all, Times::p50))), "");
-            row("time to reach 99 %, mean", millis(Math.round(mean(all, Times::p99))), "");
-            row("time to reach all agents, mean", millis(Math.round(mean(all, Times::p100))), "");
-            row("time, worst", millis(all.stream().mapToLong(Times::p100).max().orElseThrow()), "");
+            row("time to reach 50 % of agents, mean", millis(Math.round(mean(all, Reach::p50))), "");
+            row("time to reach 99 %, mean", millis(Math.round(mean(all, Reach::p99))), "");
+            row("time to reach all agents, mean", millis(Math.round(mean(all, Reach::p100))), "");
+            row("time, worst", millis(all.stream().mapToLong(Reach::p100).max().orElseThrow()), "");
         }
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param fanout contacts per round; 0 if the agents tune it
  * @param loss the initial fraction of datagrams lost
  * @param rounds the rounds that the slowest update took to reach fractions of the live agents
- * @param times the time that it took; unknown in lockstep timing
+ * @param nanos the same in nanoseconds; -1 in lockstep timing
  * @param updates the distribution of rounds over all updates
  * @param elapsedRounds the length of the run in rounds
  * @param datagramsPerAgent datagrams sent since the first write, including lost ones
@@ -52,8 +52,8 @@ public record Result(
         TimingKind timing,
         double loss,
         Options options,
-        Rounds rounds,
-        Times times,
+        Reach rounds,
+        Reach nanos,
         Updates updates,
         long elapsedRounds,
         double datagramsPerAgent,

@@ -382,7 +382,7 @@ public final class Simulation {
                 scenario.network().loss(),
                 options,
                 tracker.slowest(),
-                tracker.slowestTimes(),
+                tracker.slowestNanos(),
                 tracker.distribution(),
                 elapsed,
                 (figures.sent() - before.sent()) * perAgent,

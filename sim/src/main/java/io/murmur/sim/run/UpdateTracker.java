@@ -296,27 +296,23 @@ final class UpdateTracker {
     }
 
     /** Returns the rounds of the slowest update. */
-    Rounds slowest() {
+    Reach slowest() {
         @Nullable Update slowest = null;
         for (Update update : updates()) {
             if (slowest == null || slower(update, slowest)) {
                 slowest = update;
             }
         }
-        if (slowest == null) {
-            return new Rounds(-1, -1, -1, -1);
-        }
-        return new Rounds(slowest.reached[0], slowest.reached[1], slowest.reached[2], slowest.reached[3]);
+        return slowest == null ? Reach.NEVER : Reach.of(slowest.reached);
     }
 
-    /** Returns the times of the slowest update. */
-    Times slowestTimes() {
+    /** Returns the nanoseconds of the update that took longest. Lockstep timing has none. */
+    Reach slowestNanos() {
         return updates().stream()
                 .filter(_ -> timed)
                 .max(Comparator.comparingLong(update -> update.rounds() < 0 ? Long.MAX_VALUE : update.spreadNanos))
-                .map(update -> update.reachedNanos)
-                .map(nanos -> new Times(nanos[0], nanos[1], nanos[2], nanos[3]))
-                .orElse(Times.UNKNOWN);
+                .map(update -> Reach.of(update.reachedNanos))
+                .orElse(Reach.NEVER);
     }
 
     private static boolean slower(Update one, Update other) {

@@ -70,7 +70,7 @@ class SavedRunScenarioTest {
         assertTrue(uninterrupted.elapsedRounds() > middle, "nothing was left to do");
         assertEquals(uninterrupted.runHash(), resumed.runHash());
         assertEquals(uninterrupted.updates(), resumed.updates());
-        assertEquals(uninterrupted.times(), resumed.times());
+        assertEquals(uninterrupted.nanos(), resumed.nanos());
         assertEquals(uninterrupted.aftermath(), resumed.aftermath());
         assertEquals(uninterrupted.violations(), resumed.violations());
     }
