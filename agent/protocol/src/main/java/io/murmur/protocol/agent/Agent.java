@@ -408,21 +408,6 @@ public final class Agent {
         }
     }
 
-    /**
-     * Touches the objects that most inputs need, and returns a meaningless number. Java has no prefetch instruction, so
-     * a host of many agents calls this on the next few in a row to overlap their cache misses.
-     */
-    public int prefetch() {
-        return local.prefetch() + gossip.prefetch() + membership.prefetch() + extension.prefetch();
-    }
-
-    /**
-     * Returns the random bits of the draw that follows {@code after} other draws, so a host can prefetch that member.
-     */
-    public long nextDraw(int after) {
-        return local.random().peek(after);
-    }
-
     // --- state -----------------------------------------------------------------------------------------------------
 
     public long id() {

@@ -15,12 +15,13 @@ final class Exchanges {
     private static final int TRACKED = 256;
 
     private static final int TRACKED_IN_GROUP = 32;
+    private static final int USUAL_FANOUT = 3;
     private static final long[] NO_PEERS = {};
 
     private final boolean inTree;
     private long firstPeer;
     /** The peers of the other exchanges. Released when the agent backs off to one exchange per round. */
-    private long[] otherPeers = NO_PEERS;
+    private long[] otherPeers;
 
     private int first;
     private byte opened;
@@ -34,6 +35,7 @@ final class Exchanges {
     Exchanges(AgentContext local, boolean inTree) {
         this.first = (int) local.random().nextLong();
         this.inTree = inTree;
+        this.otherPeers = inTree ? NO_PEERS : new long[USUAL_FANOUT - 1]; // allocated now, it is next to the agent
     }
 
     /** Starts a round of up to {@code wanted} exchanges, at most {@value GossipSettings#FANOUT_MAX}. */

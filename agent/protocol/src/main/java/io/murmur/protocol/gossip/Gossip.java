@@ -158,6 +158,20 @@ public final class Gossip {
                 + (timer.backedOff() ? 1 : 0);
     }
 
+    /** Returns how many peers the round of a timer will probably draw. */
+    public int expectedContacts(long turn) {
+        if (!timer.isLatest(turn) || local.peers() == 0) {
+            return 0;
+        }
+        return timer.backedOff() && rumours.isEmpty()
+                ? 1
+                : spread(local.peers()).contactsAfter(0);
+    }
+
+    private Spread spread(int peers) {
+        return local.tools().round().spread(settings.fanout(), peers, exchanges.loss());
+    }
+
     /** Schedules the first round. */
     public void start() {
         merger.restored();
@@ -251,7 +265,7 @@ public final class Gossip {
     private void sendRound(int peers) {
         timer.roundStarted();
         boolean updates = !rumours.isEmpty() || membership.hot();
-        Spread spread = local.tools().round().spread(settings.fanout(), peers, exchanges.loss());
+        Spread spread = spread(peers);
         boolean digest = digestDue(spread);
         int missed = digest ? closeExchanges(spread) : 0;
         int wanted = updates || !timer.backedOff() ? spread.contactsAfter(missed) : 1;

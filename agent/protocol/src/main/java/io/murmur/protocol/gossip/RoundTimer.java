@@ -40,9 +40,14 @@ final class RoundTimer {
         active = false;
     }
 
+    /** Returns whether a timer is the latest one. */
+    boolean isLatest(long timerTurn) {
+        return (int) timerTurn == turn;
+    }
+
     /** Returns whether the timer that fired is the latest one, and if so consumes it. */
     boolean isDue(long firedTurn) {
-        if ((int) firedTurn != turn) {
+        if (!isLatest(firedTurn)) {
             return false;
         }
         dueNanos = Long.MAX_VALUE;
