@@ -133,7 +133,6 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         channel.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), dead);
-        time.start(loop, this::settle);
         settle();
     }
 
@@ -217,7 +216,6 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         deferred.clear();
         writes.abandon();
         timers.stop();
-        time.stop();
     }
 
     /** Closes the socket. Blocks, so it must not run on the event loop. */

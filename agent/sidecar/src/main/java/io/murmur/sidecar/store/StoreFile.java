@@ -36,7 +36,7 @@ final class StoreFile {
     private static final int COMMIT_KILOBYTES = 4_096;
 
     /** The delay before freed space is reused. The file has been synced by then. */
-    private static final int RETENTION_MILLIS = 5_000;
+    static final int RETENTION_MILLIS = 5_000;
 
     /** Chunks with a lower fill rate are compacted. */
     private static final int FILL_PERCENT = 50;
@@ -62,6 +62,12 @@ final class StoreFile {
     private Set<Address> savedPeers = Set.of();
     private List<Address> contacts = List.of();
     private boolean decisionsWritten;
+
+    /** Whether the next commit contains a compaction. */
+    private boolean compacted;
+
+    /** One pass over the file for each change. A compaction leaves garbage itself, so a small file would never rest. */
+    private long compactionsLeft;
 
     /** Opens a file, which may be empty. */
     StoreFile(String name) {
@@ -264,7 +270,11 @@ final class StoreFile {
         boolean changed = file.hasUnsavedChanges();
         if (changed) {
             file.commit();
+            if (!compacted) {
+                compactionsLeft = 1 + file.getFileStore().size() / REWRITTEN_BYTES;
+            }
         }
+        compacted = false;
         return changed;
     }
 
@@ -273,9 +283,11 @@ final class StoreFile {
         file.sync();
     }
 
-    /** Does a bounded amount of compaction, so that the file stays close to the size of its data. */
-    void compact() {
-        file.compact(FILL_PERCENT, REWRITTEN_BYTES);
+    /** Does a bounded amount of compaction, so that the file stays close to the size of its data. Returns whether there was any to do. */
+    boolean compact() {
+        compacted = compactionsLeft > 0 && file.compact(FILL_PERCENT, REWRITTEN_BYTES);
+        compactionsLeft -= compacted ? 1 : 0;
+        return compacted;
     }
 
     void close() {

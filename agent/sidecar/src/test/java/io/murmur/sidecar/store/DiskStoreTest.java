@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.hierarchical.election.Configuration;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -25,6 +28,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -108,6 +113,26 @@ class DiskStoreTest {
             assertEquals(id, again.owner().id());
             assertEquals(7, again.restored().incarnation());
             assertEquals(after, SavedStates.EMPTY.apply(again.restored().entries()));
+        }
+    }
+
+    @Test
+    void reportsEveryChangeThatTheAgentsViewDoesNotShow() throws StoreException {
+        try (DiskStore store = open()) {
+            List<Runnable> changes = List.of(
+                    () -> store.saveIncarnation(3),
+                    () -> store.elections().group(5),
+                    () -> store.elections().swarmTerm(new SwarmTerm(5, 1)),
+                    () -> store.elections().load(5, Configuration.NONE),
+                    () -> store.decisions().persistAsync(Map.of("name", Bytes.of(new byte[1]))),
+                    () -> store.contents().put(Hash.ZERO, Bytes.of(new byte[1])),
+                    () -> store.contents().sweep(List::of));
+            AtomicBoolean reported = new AtomicBoolean();
+            store.onChange(() -> reported.set(true));
+            for (int i = 0; i < changes.size(); i++) {
+                changes.get(i).run();
+                assertTrue(reported.getAndSet(false), "change " + i);
+            }
         }
     }
 
