@@ -43,7 +43,10 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
     return {
         "flat": update("flat", "flat"),
         "tree": update("in a tree", "hierarchical"),
-        "rest": [Measurement(f"{many:,} agents at rest, network timing", partial(simulator.at_rest, agents=many))],
+        "rest": [
+            Measurement(f"{many:,} agents at rest, network timing", partial(simulator.at_rest, agents=many)),
+            Measurement("until all have the update", partial(simulator.spread_at_rest, agents=many), False),
+        ],
         "growth": [Measurement(f"growth to {many:,} agents", partial(simulator.growth, agents=many))],
         "flat-input": [quiet("flat", "flat")],
         "tree-input": [quiet("in a tree", "hierarchical")],

@@ -1,4 +1,4 @@
-"""The simulator's figures. They use only options and JSON fields that every release has."""
+"""The simulator's figures. They use options and JSON fields that release 0.2 has too."""
 
 import json
 import os
@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from measure.builds import Build, output
+from measure.builds import Build, Skipped, Unmeasured, output
 from measure.counters import allocated_bytes, instruction_counter
 from measure.table import Sample
 
@@ -78,10 +78,20 @@ def inputs(build: Build, agents: int, topology: str) -> Sample:
 
 
 def at_rest(build: Build, agents: int) -> Sample:
-    scenario = "topology: hierarchical\nfanout: 0\ntiming: network\nroundsMax: 60\nworkload: {from: 25}\n"
-    run = simulate(build, f"--agents={agents}", "--until=held", "--json", "result.json", scenario=scenario)
-    millis = run.result["updates"].get("maxMillis")
-    return whole(run) | ({"until all have the write, simulated ms": millis} if millis else {})
+    return whole(simulate(build, *resting(build, agents)))
+
+
+def spread_at_rest(build: Build, agents: int) -> Sample:
+    run = simulate(build, *resting(build, agents), "--until=held", "--json", "result.json")
+    return {"simulated time, ms": run.result["updates"]["maxMillis"]}
+
+
+def resting(build: Build, agents: int) -> tuple[str, ...]:
+    try:
+        output(build.launcher, "sim", "--print-scenario", "--scenario=tree-million")
+    except Unmeasured:
+        raise Skipped("it has no scenario tree-million") from None
+    return f"--agents={agents}", "--scenario=tree-million"
 
 
 def growth(build: Build, agents: int) -> Sample:
