@@ -6,13 +6,8 @@ import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.program.SwarmPrograms;
-import io.murmur.sim.report.ProgressBar;
-import io.murmur.sim.run.Checkpointer;
+import io.murmur.sim.report.ProgressLine;
 import io.murmur.sim.run.Options;
-import io.murmur.sim.run.Progress;
-import io.murmur.sim.run.Result;
-import io.murmur.sim.run.RunObserver;
-import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Chaos;
 import io.murmur.sim.scenario.KeyOverrides;
@@ -20,7 +15,6 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.scenario.Topology;
-import io.murmur.sim.signal.OperationTracer;
 import io.murmur.sim.signal.RunIdentity;
 import io.murmur.telemetry.export.ExportSettings;
 import java.io.Console;
@@ -167,7 +161,8 @@ final class SwarmOptions {
     @Option(
             names = "--progress",
             negatable = true,
-            description = "Shows a progress bar on standard error. Default: on in a terminal.")
+            description = "Shows a progress bar and the time left on standard error. Default: a bar in a terminal, and"
+                    + " otherwise a plain line every 30 s.")
     @Nullable
     Boolean progress;
 
@@ -419,38 +414,18 @@ final class SwarmOptions {
         return otlp == null ? null : new ExportSettings(otlp, Map.of(), EXPORT_INTERVAL);
     }
 
-    /** Runs a scenario without saving the swarm. */
-    Result play(Scenario planned, Options options, OperationTracer tracer, RunObserver recorder) {
-        return play(planned, options, tracer, recorder, Checkpointer.none());
-    }
-
-    /** Runs a scenario, with a progress bar if enabled. */
-    Result play(
-            Scenario planned,
-            Options options,
-            OperationTracer tracer,
-            RunObserver recorder,
-            Checkpointer checkpointer) {
-        Scenario chosen = withChaos(planned, options.seed());
-        return withProgress(progress -> Simulation.run(chosen, options, progress, tracer, recorder, checkpointer));
-    }
-
-    /** Runs a long task, with a progress bar if enabled. */
-    Result withProgress(Function<Progress, Result> work) {
-        if (!showsProgress()) {
-            return work.apply(Progress.NONE);
-        }
-        ProgressBar bar = new ProgressBar(spec().commandLine().getErr());
-        try {
-            return work.apply(bar);
-        } finally {
-            bar.close();
-        }
+    /** Starts to show progress on standard error. */
+    ProgressLine showProgress() {
+        return ProgressLine.start(spec().commandLine().getErr(), progressStyle());
     }
 
     @SuppressWarnings("SystemConsoleNull") // null if standard output is not a terminal and JLine is absent
-    boolean showsProgress() {
+    private ProgressLine.Style progressStyle() {
+        if (progress != null) {
+            return progress ? ProgressLine.Style.TERMINAL : ProgressLine.Style.NONE;
+        }
         Console console = System.console();
-        return progress == null ? console != null && console.isTerminal() : progress;
+        boolean isTerminal = console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
+        return isTerminal ? ProgressLine.Style.TERMINAL : ProgressLine.Style.LOG;
     }
 }

@@ -307,6 +307,13 @@ public final class Swarm implements AutoCloseable {
         return timing.rounds() - startRound;
     }
 
+    /** Returns {@link #rounds} with the elapsed part of a continuous one. Another thread may get an earlier value. */
+    public double roundsWithFraction() {
+        return plan.timing() == TimingKind.LOCKSTEP
+                ? (double) rounds()
+                : (double) (nowNanos() - EPOCH_NANOS - startRound * intervalNanos()) / intervalNanos();
+    }
+
     /** Returns the number of gossip intervals since the swarm was created. */
     public long age() {
         return timing.rounds();

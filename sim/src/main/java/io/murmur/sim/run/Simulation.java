@@ -168,6 +168,7 @@ public final class Simulation {
             OperationTracer telemetry,
             RunObserver observer,
             Checkpointer checkpointer) {
+        progress.settingUp();
         long startNanos = System.nanoTime();
         long heap = options.measuresHeap() ? heap() : 0;
         UpdateTracker tracker = new UpdateTracker(isCounted(scenario), plan.timing(), observer);
@@ -190,6 +191,7 @@ public final class Simulation {
      */
     public static Result resume(
             SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
+        progress.settingUp();
         long startNanos = System.nanoTime();
         long heap = options.measuresHeap() ? heap() : 0;
         OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
@@ -275,6 +277,8 @@ public final class Simulation {
     }
 
     private void runRounds(Progress progress, Checkpointer checkpointer) {
+        progress.started(Progress.Schedule.of(scenario, roundsMax), swarm::roundsWithFraction);
+        progress.passed(injector.running(), tracker.holders());
         while (!settled && !hasFailed() && swarm.rounds() < roundsMax) {
             checkpointer.saveIfDue(this, swarm.rounds(), false);
             round();
@@ -286,13 +290,14 @@ public final class Simulation {
             recordGrowth();
             check();
             observer.onRound(swarm);
-            progress.passed(swarm.rounds(), roundsMax, tracker.holders(), tracker.live());
+            progress.passed(tracker.live() > 0 ? tracker.live() : injector.running(), tracker.holders());
             settled = swarm.rounds() > scenario.quiescentFrom()
                     && (operations == null || operations.isOver())
                     && checks.settled()
                     && (programs == null
                             || programs.finish(() -> quiet.quiet() && ConvergenceChecker.disagreeing(view) == 0));
         }
+        progress.finishing();
     }
 
     /** Returns whether a program has thrown, which ends the run before its expectations can be judged. */
