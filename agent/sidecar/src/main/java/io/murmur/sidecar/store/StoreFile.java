@@ -10,8 +10,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreFile {
     private static final int PEERS_MAX = 64;
     private static final int CACHE_MEGABYTES = 1;
+    private static final int STORAGE_KEY_BYTES = Long.BYTES + Hash.BYTES;
 
     /** Small, because writing one entry rewrites its entire page. */
     private static final int PAGE_BYTES = 4_096;
@@ -184,27 +187,47 @@ final class StoreFile {
             compare(after, map);
             return;
         }
-        before.trie().forEachMissing(after.trie(), entry -> map.put(keyBytes(entry.key()), bytes(entry)));
+        before.trie().forEachMissing(after.trie(), entry -> map.put(storageKey(entry), bytes(entry)));
         after.trie().forEachMissing(before.trie(), entry -> {
-            if (after.get(entry.key()) == null) {
-                map.remove(keyBytes(entry.key()));
+            Entry successor = after.get(entry.key());
+            if (successor == null || successor.version() != entry.version()) {
+                map.remove(storageKey(entry));
             }
         });
     }
 
     private static void compare(State wanted, MVMap<byte[], byte[]> map) {
-        for (byte[] hash : List.copyOf(map.keySet())) {
-            if (wanted.get(Hash.read(hash, 0)) == null) {
-                map.remove(hash);
+        List<byte[]> obsolete =
+                map.keySet().stream().filter(key -> !isStorageKey(key, wanted)).toList();
+        List<Entry> entries = new ArrayList<>(wanted.size());
+        wanted.trie().forEach(entries::add);
+        entries.sort(Comparator.comparingLong(Entry::version)); // reads each page once
+        for (Entry entry : entries) {
+            byte[] key = storageKey(entry);
+            byte[] bytes = bytes(entry);
+            if (!Arrays.equals(map.get(key), bytes)) {
+                map.put(key, bytes);
             }
         }
-        wanted.trie().forEach(entry -> {
-            byte[] hash = keyBytes(entry.key());
-            byte[] bytes = bytes(entry);
-            if (!Arrays.equals(map.get(hash), bytes)) {
-                map.put(hash, bytes);
-            }
-        });
+        obsolete.forEach(map::remove);
+    }
+
+    /**
+     * Returns an entry's version, followed by its key's hash. New entries thus share the last pages of the map, instead
+     * of rewriting one page each. H2 may commit at any time, so write an entry before removing its predecessor: if both
+     * are read, the merge keeps the newer.
+     */
+    private static byte[] storageKey(Entry entry) {
+        byte[] key =
+                ByteBuffer.allocate(STORAGE_KEY_BYTES).putLong(entry.version()).array();
+        entry.key().write(key, Long.BYTES);
+        return key;
+    }
+
+    /** Returns whether this is the storage key of an entry in a state. Earlier releases used only the key's hash. */
+    private static boolean isStorageKey(byte[] key, State state) {
+        Entry entry = key.length == STORAGE_KEY_BYTES ? state.get(Hash.read(key, Long.BYTES)) : null;
+        return entry != null && entry.version() == ByteBuffer.wrap(key).getLong();
     }
 
     /** Writes only the differences. Values are immutable, so comparing hashes suffices. */

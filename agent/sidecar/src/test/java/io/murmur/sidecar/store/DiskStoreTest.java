@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -67,6 +68,39 @@ class DiskStoreTest {
             assertEquals(4, found.watermark());
             assertEquals(later, SavedStates.EMPTY.apply(found.entries()).collect(4));
             assertEquals(1, store.contents().hashes().size());
+        }
+    }
+
+    @Test
+    void keepsOneCopyOfEachKeyEvenIfTwoEntriesHaveOneVersion() throws StoreException {
+        Entry first = SavedStates.entry(5, "a", "1");
+        Entry rival = SavedStates.entry(5, "a", "2");
+        Entry newer = SavedStates.entry(9, "b", "2");
+        try (DiskStore store = open()) {
+            save(store, SavedStates.EMPTY.apply(List.of(first, SavedStates.entry(6, "b", "1"))), 6);
+            save(store, SavedStates.EMPTY.apply(List.of(rival, newer)), 9);
+        }
+        try (DiskStore store = open()) {
+            assertEquals(List.of(rival, newer), store.restored().entries());
+        }
+    }
+
+    @Test
+    void movesEntriesThatAnEarlierReleaseStoredByTheirKeyHash() throws StoreException {
+        Entry entry = SavedStates.entry(5, "a", "1");
+        open().close();
+        try (MVStore file = MVStore.open(directory.resolve("agent.mv").toString())) {
+            byte[] key = new byte[Hash.BYTES];
+            byte[] bytes = new byte[entry.encodedLength()];
+            entry.key().write(key, 0);
+            entry.encode(bytes, 0);
+            file.openMap("entries").put(key, bytes);
+        }
+        for (int start = 0; start < 2; start++) {
+            try (DiskStore store = open()) {
+                assertEquals(List.of(entry), store.restored().entries());
+                save(store, SavedStates.EMPTY.apply(List.of(entry)), 5);
+            }
         }
     }
 
