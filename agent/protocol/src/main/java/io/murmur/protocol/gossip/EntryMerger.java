@@ -98,7 +98,7 @@ public final class EntryMerger {
         return spread().direct() && deliveryDelay().inFlight(version);
     }
 
-    private DeliveryDelay deliveryDelay() {
+    DeliveryDelay deliveryDelay() {
         DeliveryDelay known = deliveryDelay;
         if (known == null) {
             known = new DeliveryDelay(local, gossip.settings());
