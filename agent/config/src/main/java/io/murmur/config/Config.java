@@ -61,7 +61,7 @@ public record Config(
             MembershipConfig.DEFAULT,
             TreeConfig.DEFAULT,
             LimitConfig.DEFAULT,
-            new Caches(65_536, 4_096, 4_096, 1_024),
+            new Caches(8_192, 4_096, 4_096, 1_024),
             new Api(
                     true,
                     new HostPort("127.0.0.1", 7947),

@@ -40,6 +40,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -70,7 +71,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final TreeViewCache treeCache = new TreeViewCache();
     private final DecisionBoard decisions = new DecisionBoard();
     private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
-    private final DeferredWork deferred = new DeferredWork(clock);
+    private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
+    private final SealWorker seals = new SealWorker();
+    private @Nullable Toolkit tools;
     private boolean draining;
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
@@ -128,6 +131,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         Roster roster = Roster.of(List.of(identity.member()));
         Agent running = new Agent(identity, config.settings(), this, tools, roster, state, home, extension);
         agent = running;
+        this.tools = tools;
         timers.clear();
         deferred.clear();
         channel.seeds(seeds.addresses());
@@ -214,6 +218,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     void stop() {
         agent = null;
         deferred.clear();
+        seals.stop();
         writes.abandon();
         timers.stop();
     }
@@ -247,13 +252,24 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         } else {
             byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
             long arrived = clock.getAsLong();
-            deferred.add(() -> guarded(() -> {
-                long now = time.now(running);
-                // exclude the queueing delay, because the agent measures clock skew from this timestamp
-                long sent = sentMillis > 0 ? sentMillis + (now - arrived) / NANOS_PER_MILLI : sentMillis;
-                running.receive(now, sender, sent, bytes, 0, length);
-            }));
+            deferred.add(
+                    bytes,
+                    () -> guarded(() -> {
+                        long now = time.now(running);
+                        // exclude the queueing delay, because the agent measures clock skew from this timestamp
+                        long sent = sentMillis > 0 ? sentMillis + (now - arrived) / NANOS_PER_MILLI : sentMillis;
+                        running.receive(now, sender, sent, bytes, 0, length);
+                    }));
         }
+    }
+
+    /** Verifies the seals in a window of deferred datagrams, and resumes the work if it had to wait for that. */
+    private CompletableFuture<?> verifySeals(List<byte[]> datagrams) {
+        CompletableFuture<Void> verified = seals.verify(datagrams, running().state(), Objects.requireNonNull(tools));
+        if (!verified.isDone()) {
+            var _ = verified.whenCompleteAsync((_, _) -> drained(), loop);
+        }
+        return verified;
     }
 
     /** Runs deferred work for one time slice, then yields so that the event loop can read probes. */
