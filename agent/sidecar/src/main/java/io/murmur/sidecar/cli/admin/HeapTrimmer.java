@@ -25,7 +25,7 @@ final class HeapTrimmer {
     /** The time between two trims, so that a recurring burst does not resize the heap each time. */
     private static final int PAUSE_CHECKS = 12;
 
-    /** Compaction stops the agent, so it is limited to a heap for which that takes less than a probe's timeout. */
+    /** Compaction stops the agent, so it is limited to a heap for which that takes about a probe's timeout. */
     private static final long COMPACTED_BYTES_MAX = 48 << 20;
 
     private final Runtime runtime = Runtime.getRuntime();
