@@ -1,41 +1,62 @@
 package io.murmur.sim.engine;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * A pool of reusable buffers for datagrams in flight. Chunks are slices of a few large slabs, so the garbage collector
- * has nothing to trace. A position in a slab is an <em>address</em>: 32 bits that count units of 16 bytes.
+ * A pool of reusable buffers for datagrams in flight. Chunks are slices of a few large slabs, addressed by number, so
+ * the garbage collector neither copies nor traces them. Each thread acquires and releases them in batches through its
+ * own cache.
  */
 final class ChunkPool {
     /** The chunk size. It fits the largest datagram and its record header. */
-    static final int CHUNK_BYTES = 8_192;
+    static final int CHUNK_BYTES = 2_048;
 
-    private static final int UNIT_SHIFT = 4;
-    private static final int SLAB_BYTES_MIN = 1 << 17;
-    private static final int SLAB_BYTES_MAX = 1 << 25;
-    private static final int SLAB_SHIFT = 25 - UNIT_SHIFT;
-    private static final int SLABS_MAX = 1 << (Integer.SIZE - SLAB_SHIFT);
+    static final int LINE_BYTES = 64;
 
+    private static final int CHUNK_SHIFT = 11;
+    private static final int BATCH = 64;
+    private static final int SLAB_SHIFT = 14;
+    private static final int SLAB_CHUNKS = 1 << SLAB_SHIFT;
+
+    private final ArrayDeque<int[]> batches = new ArrayDeque<>();
     private volatile byte[][] slabs = new byte[0][];
-    /** The bytes of the last slab that have been handed out. */
-    private int used;
+    private int allocated;
 
-    private int[] free = new int[64];
-    private int freeCount;
+    /** One thread's cache of free chunks. */
+    static final class LocalCache {
+        private final ChunkPool pool;
+        private final int[] free = new int[2 * BATCH];
+        private int count;
 
-    /** Returns the slab that contains an address. */
-    byte[] slab(int address) {
-        return slabs[address >>> SLAB_SHIFT];
+        LocalCache(ChunkPool pool) {
+            this.pool = pool;
+        }
+
+        int acquire() {
+            if (count == 0) {
+                count = pool.acquire(free);
+            }
+            return free[--count];
+        }
+
+        void release(int chunk) {
+            if (count == free.length) {
+                count -= BATCH;
+                pool.release(free, count);
+            }
+            free[count++] = chunk;
+        }
     }
 
-    /** Returns an address's offset in its slab. */
-    static int offset(int address) {
-        return (address & ((1 << SLAB_SHIFT) - 1)) << UNIT_SHIFT;
+    /** Returns the slab that contains a chunk. */
+    byte[] slab(int chunk) {
+        return slabs[chunk >>> SLAB_SHIFT];
     }
 
-    /** Returns how far a number of bytes advances an address. */
-    static int units(int bytes) {
-        return (bytes + (1 << UNIT_SHIFT) - 1) >> UNIT_SHIFT;
+    /** Returns a chunk's offset in its slab. */
+    static int offset(int chunk) {
+        return (chunk & (SLAB_CHUNKS - 1)) << CHUNK_SHIFT;
     }
 
     /** Returns the total size of all slabs, which is the peak memory of datagrams in flight, rounded up. */
@@ -43,37 +64,34 @@ final class ChunkPool {
         return Arrays.stream(slabs).mapToLong(slab -> slab.length).sum();
     }
 
-    /** Returns the address of an unused chunk. */
-    synchronized int acquire() {
-        if (freeCount > 0) {
-            return free[--freeCount];
+    private synchronized int acquire(int[] into) {
+        int[] batch = batches.poll();
+        if (batch != null) {
+            System.arraycopy(batch, 0, into, 0, BATCH);
+            return BATCH;
         }
-        if (slabs.length == 0 || used == slabs[slabs.length - 1].length) {
-            addSlab(slabs);
+        byte[][] all = slabs;
+        if (all.length == 0 || allocated << CHUNK_SHIFT == all[all.length - 1].length) {
+            addSlab(all);
         }
-        used += CHUNK_BYTES;
-        return (slabs.length - 1) << SLAB_SHIFT | units(used - CHUNK_BYTES);
+        int first = ((slabs.length - 1) << SLAB_SHIFT) + allocated;
+        for (int i = 0; i < BATCH; i++) {
+            into[i] = first + i;
+        }
+        allocated += BATCH;
+        return BATCH;
     }
 
-    /** Slab sizes double up to a maximum, so that a small swarm needs little memory. */
+    /** Adds a slab. Slab sizes double up to a maximum, so that a small swarm needs little memory. */
     private void addSlab(byte[][] all) {
-        if (all.length == SLABS_MAX) {
-            throw new OutOfMemoryError("too many datagrams in flight");
-        }
         byte[][] grown = Arrays.copyOf(all, all.length + 1);
-        grown[all.length] =
-                new byte[all.length == 0 ? SLAB_BYTES_MIN : Math.min(SLAB_BYTES_MAX, 2 * all[all.length - 1].length)];
+        int chunks = Math.min(SLAB_CHUNKS, BATCH << Math.min(all.length, SLAB_SHIFT));
+        grown[all.length] = new byte[chunks << CHUNK_SHIFT];
         slabs = grown;
-        used = 0;
+        allocated = 0;
     }
 
-    /** Takes chunks back. They are reused in the same order, which keeps writes sequential. */
-    synchronized void release(int[] chunks, int count) {
-        if (free.length < freeCount + count) {
-            free = Arrays.copyOf(free, 2 * (freeCount + count));
-        }
-        for (int i = count - 1; i >= 0; i--) {
-            free[freeCount++] = chunks[i];
-        }
+    private synchronized void release(int[] from, int offset) {
+        batches.push(Arrays.copyOfRange(from, offset, offset + BATCH));
     }
 }

@@ -1,108 +1,123 @@
 package io.murmur.sim.engine;
 
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The datagrams in flight that one thread has sent, queued by delivery slot. */
+/** The datagrams in flight that one thread has sent, queued by delivery slot and target shard. */
 final class Outbox {
     private final ChunkPool pool;
+    private final ChunkPool.LocalCache cache;
     private final Plan.Layout layout;
-    /** Null for a slot without datagrams. */
-    private final @Nullable DatagramQueue[] queues;
+    private final @Nullable Slot[] slots;
 
-    private final ArrayDeque<DatagramQueue> unused = new ArrayDeque<>();
+    private static final class Slot {
+        final SharedHeaders headers;
+        final DatagramQueue[] queues;
+        boolean used;
+
+        Slot(ChunkPool pool, int shards) {
+            headers = new SharedHeaders(pool);
+            queues = new DatagramQueue[shards];
+            Arrays.setAll(queues, _ -> new DatagramQueue(pool));
+        }
+    }
 
     /** A datagram in a checkpoint. */
     @SuppressWarnings("ArrayRecordComponent") // serialised as it is and never compared
-    record InFlight(int slot, int target, int receiver, long order, int sequence, byte[] bytes) {}
+    record InFlight(int slot, int receiver, int timeNanos, int sender, int sequence, byte[] bytes) {}
 
-    Outbox(ChunkPool pool, Plan.Layout layout, int slots) {
+    Outbox(ChunkPool pool, ChunkPool.LocalCache cache, Plan.Layout layout, int slots) {
         this.pool = pool;
+        this.cache = cache;
         this.layout = layout;
-        this.queues = new DatagramQueue[slots];
+        this.slots = new Slot[slots];
     }
 
     /** Queues a datagram of a shard's current agent. */
     void post(Shard from, int slot, int receiver, int timeNanos, DatagramWriter datagram) {
+        post(
+                open(slot),
+                receiver,
+                timeNanos,
+                from.current(),
+                from.sequence(),
+                datagram.bytes(),
+                datagram.offset(),
+                datagram.length());
+    }
+
+    private void post(
+            Slot slot, int receiver, int time, int sender, int sequence, byte[] bytes, int offset, int length) {
         int target = layout.shardOf(receiver);
-        open(slot)
-                .append(
-                        target,
-                        receiver - layout.first(target),
-                        DatagramQueue.order(timeNanos, from.current()),
-                        from.sequence(),
-                        datagram.bytes(),
-                        datagram.offset(),
-                        datagram.length());
+        DatagramQueue queue = slot.queues[target];
+        int at = queue.reserve(cache, DatagramRecord.size(length));
+        int header = slot.headers.share(cache, bytes, offset);
+        DatagramRecord.writeRoute(queue.slab(), at, receiver - layout.first(target), time, sender, sequence);
+        DatagramRecord.writeDatagram(queue.slab(), at, header, bytes, offset, length);
     }
 
-    private DatagramQueue open(int slot) {
-        DatagramQueue queue = queues[slot];
-        if (queue == null) {
-            queue = unused.isEmpty() ? new DatagramQueue(pool, layout.shards()) : unused.pop();
-            queues[slot] = queue;
+    private Slot open(int index) {
+        Slot slot = slots[index];
+        if (slot == null) {
+            slot = new Slot(pool, layout.shards());
+            slots[index] = slot;
         }
-        return queue;
+        slot.used = true;
+        return slot;
     }
 
-    /** Returns the datagrams of a slot, or null if there are none. */
+    /** Returns a shard's queue in a slot, or null if the slot has no datagrams. */
     @Nullable
-    DatagramQueue queue(int slot) {
-        return queues[slot];
+    DatagramQueue queue(int index, int target) {
+        Slot slot = slots[index];
+        return slot == null || !slot.used ? null : slot.queues[target];
     }
 
-    /** Empties a slot, once all shards have received its datagrams. */
-    void clear(int slot) {
-        DatagramQueue queue = queues[slot];
-        if (queue != null) {
-            queues[slot] = null;
-            queue.clear();
-            unused.push(queue);
+    /** Closes a slot, once all shards have emptied their queues. */
+    void close(int index) {
+        Slot slot = slots[index];
+        if (slot != null && slot.used) {
+            slot.used = false;
+            slot.headers.clear(cache);
         }
-    }
-
-    /** Returns the memory that is reserved for tickets. */
-    long ticketBytes() {
-        return Stream.concat(Arrays.stream(queues).filter(Objects::nonNull), unused.stream())
-                .mapToLong(DatagramQueue::ticketBytes)
-                .sum();
     }
 
     /** Copies all datagrams for a checkpoint. */
     List<InFlight> inFlight() {
         List<InFlight> all = new ArrayList<>();
-        for (int slot = 0; slot < queues.length; slot++) {
-            DatagramQueue queue = queues[slot];
-            for (int target = 0; queue != null && target < layout.shards(); target++) {
-                for (int i = 0; i < queue.count(target); i++) {
-                    all.add(copy(slot, target, queue.tickets(target)[i]));
-                }
+        for (int slot = 0; slot < slots.length; slot++) {
+            for (int target = 0; target < layout.shards(); target++) {
+                copy(slot, target, all);
             }
         }
         return all;
     }
 
-    private InFlight copy(int slot, int target, long ticket) {
-        byte[] slab = pool.slab(DatagramQueue.address(ticket));
-        int at = ChunkPool.offset(DatagramQueue.address(ticket));
-        int from = at + DatagramQueue.HEADER_BYTES;
-        return new InFlight(
-                slot,
-                target,
-                DatagramQueue.receiver(ticket),
-                DatagramQueue.i64(slab, at),
-                DatagramQueue.sequence(slab, at),
-                Arrays.copyOfRange(slab, from, from + DatagramQueue.length(ticket)));
+    private void copy(int slot, int target, List<InFlight> into) {
+        DatagramQueue queue = queue(slot, target);
+        if (queue != null) {
+            byte[] bytes = new byte[Shard.DATAGRAM_BYTES_MAX];
+            queue.forEach(ticket -> {
+                byte[] slab = DatagramQueue.slab(pool, ticket);
+                int at = DatagramQueue.at(ticket);
+                into.add(new InFlight(
+                        slot,
+                        layout.first(target) + DatagramQueue.receiver(ticket),
+                        DatagramRecord.time(slab, at),
+                        DatagramRecord.sender(slab, at),
+                        DatagramRecord.sequence(slab, at),
+                        Arrays.copyOf(bytes, DatagramRecord.readDatagram(pool, slab, at, bytes))));
+            });
+        }
     }
 
     void restore(InFlight saved) {
-        open(saved.slot)
-                .append(saved.target, saved.receiver, saved.order, saved.sequence, saved.bytes, 0, saved.bytes.length);
+        int length = saved.bytes.length;
+        byte[] bytes = Arrays.copyOf(saved.bytes, Math.max(length, DatagramLayout.HEADER_BYTES));
+        post(open(saved.slot), saved.receiver, saved.timeNanos, saved.sender, saved.sequence, bytes, 0, length);
     }
 }

@@ -284,16 +284,15 @@ final class Shard implements ShardPrograms.Shard {
         if (agent == null || !running[local]) {
             return;
         }
-        byte[] bytes = worker.inbox.bytes(record);
-        int offset = worker.inbox.offset(record);
-        int length = worker.inbox.length(record);
+        byte[] bytes = worker.inbox.datagram();
+        int length = worker.inbox.read(record);
         int sender = worker.inbox.sender(record);
         long sentMillis = clocks == null ? Agent.NO_TIMESTAMP : clocks.millis(sender, now);
         if (pausedAgents != null && pausedAgents.isPaused(local)) {
-            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOfRange(bytes, offset, offset + length));
+            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOf(bytes, length));
             return;
         }
-        receive(agent, local, sender, sentMillis, bytes, offset, length, now);
+        receive(agent, local, sender, sentMillis, bytes, 0, length, now);
     }
 
     void receive(Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
@@ -456,6 +455,15 @@ final class Shard implements ShardPrograms.Shard {
         sink.observe(current(), nowNanos, event);
         if (programs != null) {
             programs.observe(current, event);
+        }
+    }
+
+    @Override
+    public void roundStarted(int contacts, int rumours) {
+        if (followsExchanges) {
+            ShardPrograms.Shard.super.roundStarted(contacts, rumours);
+        } else {
+            counters.events[EventKind.ROUND_BEGAN.index()]++;
         }
     }
 

@@ -1,10 +1,11 @@
 package io.murmur.sim.engine;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * The datagrams that a shard receives in one step, ordered by receiver, time, sender and sequence number, whichever
- * threads sent them. Only their {@linkplain DatagramQueue tickets} are sorted, in per-thread scratch space.
+ * threads sent them. Only their {@linkplain DatagramQueue#forEach tickets} are sorted, in per-thread scratch space.
  */
 final class ShardInbox {
     /** With fewer datagrams than one for this many agents, comparing them is cheaper than counting for each agent. */
@@ -15,6 +16,11 @@ final class ShardInbox {
     private long[] scratch = new long[0];
     private int[] starts = new int[0];
     private int size;
+    private final LongConsumer add = this::add;
+    private final byte[] datagram = new byte[Shard.DATAGRAM_BYTES_MAX];
+
+    @SuppressWarnings("UnusedVariable") // stops the JIT from eliminating the reads
+    private int blackhole;
 
     ShardInbox(ChunkPool pool) {
         this.pool = pool;
@@ -24,14 +30,10 @@ final class ShardInbox {
     void gather(Worker[] senders, int slot, Shard target) {
         size = 0;
         for (Worker sender : senders) {
-            DatagramQueue queue = sender.outbox.queue(slot);
-            int count = queue == null ? 0 : queue.count(target.index());
-            if (queue != null && count > 0) {
-                if (tickets.length < size + count) {
-                    tickets = Arrays.copyOf(tickets, 2 * (size + count));
-                }
-                System.arraycopy(queue.tickets(target.index()), 0, tickets, size, count);
-                size += count;
+            DatagramQueue queue = sender.outbox.queue(slot, target.index());
+            if (queue != null) {
+                blackhole += queue.prefetch();
+                queue.forEach(add);
             }
         }
         if (size < target.count() / SPARSE_AGENTS) {
@@ -39,6 +41,11 @@ final class ShardInbox {
         } else if (size > 1) {
             sortByCounting(target.count());
         }
+    }
+
+    private void add(long ticket) {
+        tickets = size < tickets.length ? tickets : Arrays.copyOf(tickets, 2 * size);
+        tickets[size++] = ticket;
     }
 
     private void sortByCounting(int agents) {
@@ -82,53 +89,44 @@ final class ShardInbox {
     }
 
     private boolean isAfter(long ticket, long other) {
-        long order = DatagramQueue.i64(slabOf(ticket), recordAt(ticket));
-        long otherOrder = DatagramQueue.i64(slabOf(other), recordAt(other));
-        return order != otherOrder ? order > otherOrder : sequence(ticket) > sequence(other);
+        long order = DatagramRecord.order(slab(ticket), DatagramQueue.at(ticket));
+        long otherOrder = DatagramRecord.order(slab(other), DatagramQueue.at(other));
+        return order != otherOrder ? order > otherOrder : (short) (sequence(ticket) - sequence(other)) > 0;
     }
 
     private int sequence(long ticket) {
-        return DatagramQueue.sequence(slabOf(ticket), recordAt(ticket));
+        return DatagramRecord.sequence(slab(ticket), DatagramQueue.at(ticket));
     }
 
-    private byte[] slabOf(long ticket) {
-        return pool.slab(DatagramQueue.address(ticket));
+    private byte[] slab(long ticket) {
+        return DatagramQueue.slab(pool, ticket);
     }
 
-    private static int recordAt(long ticket) {
-        return ChunkPool.offset(DatagramQueue.address(ticket));
+    /** Copies a datagram to the start of {@link #datagram}, and returns its length. */
+    int read(int index) {
+        return DatagramRecord.readDatagram(pool, slab(tickets[index]), DatagramQueue.at(tickets[index]), datagram);
     }
 
-    /** Returns the array that contains a datagram. */
-    byte[] bytes(int index) {
-        return slabOf(tickets[index]);
-    }
-
-    int offset(int index) {
-        return recordAt(tickets[index]) + DatagramQueue.HEADER_BYTES;
-    }
-
-    int length(int index) {
-        return DatagramQueue.length(tickets[index]);
+    byte[] datagram() {
+        return datagram;
     }
 
     int sender(int index) {
-        return DatagramQueue.sender(DatagramQueue.i64(bytes(index), recordAt(tickets[index])));
+        return DatagramRecord.sender(slab(tickets[index]), DatagramQueue.at(tickets[index]));
     }
 
     /** Returns a datagram's time, in nanoseconds from the start of the step. */
     int time(int index) {
-        return DatagramQueue.time(DatagramQueue.i64(bytes(index), recordAt(tickets[index])));
+        return DatagramRecord.time(slab(tickets[index]), DatagramQueue.at(tickets[index]));
     }
 
     /** Touches a range of datagrams to load them into the CPU cache. The result is meaningless. */
     int prefetch(int from, int to) {
         int sum = 0;
         for (int i = from; i < to; i++) {
-            byte[] slab = bytes(i);
-            int first = recordAt(tickets[i]);
-            int last = offset(i) + length(i) - 1;
-            sum += slab[first] + slab[(first + last) >>> 1] + slab[last];
+            byte[] slab = slab(tickets[i]);
+            int at = DatagramQueue.at(tickets[i]);
+            sum += slab[at] + slab[at + DatagramRecord.BYTES_MIN - 1];
         }
         return sum;
     }

@@ -70,16 +70,23 @@ final class WorkerPool implements AutoCloseable {
     /** Runs a task on every shard, with the shard's datagrams of a slot in its worker's inbox. Then empties the slot. */
     void deliver(int slot, Consumer<Shard> work) {
         each(shard -> {
-            shard.worker().inbox.gather(workers, slot, shard);
+            Worker worker = shard.worker();
+            worker.inbox.gather(workers, slot, shard);
             work.accept(shard);
+            for (Worker sender : workers) {
+                DatagramQueue queue = sender.outbox.queue(slot, shard.index());
+                if (queue != null) {
+                    queue.clear(worker.cache); // the next shard's responses reuse the chunks while they are cached
+                }
+            }
         });
         for (Worker worker : workers) {
-            worker.outbox.clear(slot);
+            worker.outbox.close(slot);
         }
     }
 
     boolean hasDatagrams(int slot) {
-        return Arrays.stream(workers).anyMatch(worker -> worker.outbox.queue(slot) != null);
+        return Arrays.stream(workers).anyMatch(worker -> worker.outbox.queue(slot, 0) != null);
     }
 
     /** Copies the datagrams in flight for a checkpoint. */
@@ -91,10 +98,7 @@ final class WorkerPool implements AutoCloseable {
 
     /** Returns the memory that is reserved for datagrams in flight. */
     long mailBytes() {
-        return chunks.bytes()
-                + Arrays.stream(workers)
-                        .mapToLong(worker -> worker.outbox.ticketBytes())
-                        .sum();
+        return chunks.bytes();
     }
 
     /** Returns the calling thread's worker, for work between steps. */

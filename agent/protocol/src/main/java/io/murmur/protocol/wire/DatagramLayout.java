@@ -15,12 +15,12 @@ public final class DatagramLayout {
     /** Flag: the root and the messages cover only swarm-scoped entries. */
     static final int SWARM = 2;
 
-    static final int FLAGS_AT = 1;
-    static final int SENDER_AT = 2;
-    static final int GROUP_AT = 10;
-    static final int ROSTER_AT = 18;
+    public static final int FLAGS_AT = 1;
+    public static final int SENDER_AT = 2;
+    public static final int GROUP_AT = 10;
+    public static final int ROSTER_AT = 18;
     static final int WATERMARK_AT = 26;
-    static final int ROOT_AT = 34;
+    public static final int ROOT_AT = 34;
     /** The length of the header in bytes. */
     public static final int HEADER_BYTES = 66;
 
