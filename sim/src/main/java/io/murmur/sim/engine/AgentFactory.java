@@ -103,7 +103,7 @@ final class AgentFactory {
             SharedEntries decoder =
                     new SharedEntries(entries, hasher, plan.settings().limits());
             Signer signer = content -> seals.seal(population.id(shard.current()), content);
-            shard.equip(new Toolkit(hasher, decoder, transitions, seals, members), signer);
+            shard.equip(new Toolkit(hasher, decoder, transitions.forShard(), seals.copy(), members), signer);
         }
     }
 

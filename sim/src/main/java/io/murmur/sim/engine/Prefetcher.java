@@ -4,7 +4,6 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Lookahead;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.wire.DatagramLayout;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -115,9 +114,8 @@ final class Prefetcher {
     private long probers(ShardInbox inbox, int from, int to, Roster roster) {
         int count = 0;
         for (int i = from; i < to; i++) {
-            if (DatagramLayout.startsWithPing(inbox.bytes(i), inbox.offset(i), inbox.length(i))) {
-                senders[count++] = DatagramLayout.sender(inbox.bytes(i), inbox.offset(i));
-            }
+            senders[count] = inbox.pinger(i);
+            count += senders[count] == 0 ? 0 : 1;
         }
         long sum = 0;
         for (int i = 0; i < count; i++) {

@@ -78,11 +78,6 @@ public final class DatagramLayout {
         return length > at && bytes[offset + HEADER_BYTES] == EXTENSION ? bytes[offset + at] & 0xFF : 0;
     }
 
-    /** Returns whether a datagram's first message is a ping. */
-    public static boolean startsWithPing(byte[] bytes, int offset, int length) {
-        return length > HEADER_BYTES && bytes[offset + HEADER_BYTES] == PING;
-    }
-
     /** Returns whether a message of this kind requires the sender's root in the header. */
     static boolean needsRoot(int kind) {
         return switch (kind) {
