@@ -24,7 +24,7 @@ class Measurement:
 
 
 def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
-    many, few = options.agents or MILLION, options.agents or 2000
+    many, few = options.agents or MILLION, options.agents or 1000
 
     def update(title: str, topology: str) -> list[Measurement]:
         return [
@@ -73,7 +73,7 @@ def parser() -> argparse.ArgumentParser:
     add("--against", metavar="BUILD", default=LAST_RELEASE, help="default: %(default)s, the last release")
     add("--alone", action="store_true", help="measure one build, without ratios")
     add("--turns", metavar="N", type=positive, default=3, help="default: %(default)s")
-    add("--agents", metavar="N", type=positive, help="simulated agents; default: a million, or 2,000 for one input")
+    add("--agents", metavar="N", type=positive, help="simulated agents; default: a million, or 1,000 for one input")
     add("--processes", metavar="N", type=positive, default=10, help="installed agents; default: %(default)s")
     add("--percent", metavar="P", type=positive, default=100, help="shortens their waits and loads to P percent")
     names = ", ".join(figures(parser.parse_args([])))

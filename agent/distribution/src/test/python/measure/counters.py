@@ -41,7 +41,9 @@ VALGRIND = InstructionCounter(
     "valgrind",
     (
         "valgrind",
-        "-q",
+        "--log-file=valgrind.log",
+        "--px-default=allregs-at-mem-access",  # the JVM resumes after segmentation faults
+        "--smc-check=all-non-file",  # and rewrites its compiled code
         "--tool=cachegrind",
         "--cache-sim=no",
         "--trace-children=yes",

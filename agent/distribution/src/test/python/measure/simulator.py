@@ -18,7 +18,8 @@ MB = 2**20
 LOG_GC = "-Xlog:gc,gc+exit:file=gc.log"
 # The unused rest of a thread's allocation buffer counts as allocated, and can be tens of megabytes by default.
 SMALL_BUFFERS = "-XX:TLABSize=256k -XX:-ResizeTLAB"
-QUIET_ROUNDS = (40, 120)
+# Long enough that the JIT has done most of its work in the shorter run.
+QUIET_ROUNDS = (1000, 4000)
 
 
 @dataclass(frozen=True)
