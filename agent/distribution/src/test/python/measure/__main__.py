@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from measure import agents, builds, simulator
+from measure import agents, builds, ledger, simulator
 from measure.builds import Build, Unmeasured
 from measure.table import Comparison, Sample, row
 
@@ -53,6 +53,7 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "idle": installed("idle: the median agent", agents.idle),
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
+        "ledger": [Measurement("the ledger beside etcd", partial(ledger.beside_etcd, scale=options.percent / 100))],
     }
 
 

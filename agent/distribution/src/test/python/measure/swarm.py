@@ -6,7 +6,7 @@ import re
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any, TypeVar
@@ -72,8 +72,8 @@ def total(field: str, *statuses: Path) -> int:
 
 
 @contextmanager
-def swarm(build: Build, size: int) -> Iterator[list[Agent]]:
-    """Starts agents, and waits until each is ready and knows all."""
+def swarm(build: Build, size: int, variables: Sequence[Mapping[str, str]] = ()) -> Iterator[list[Agent]]:
+    """Starts agents, and waits until each is ready and knows all. `variables` has the own ones of each agent."""
     if not Path("/proc/self/task").is_dir():
         raise Skipped("needs Linux")
     output(build.launcher, "--version")  # a checkout's launcher may first have to build
@@ -83,12 +83,13 @@ def swarm(build: Build, size: int) -> Iterator[list[Agent]]:
         write(work / "swarm.key", swarm_key())
         config = write(work / "murmur.yaml", build.config.read_text().replace("/etc/murmur", folder))
         agents: list[Agent] = []
-        for name in (f"agent-{number}" for number in range(size)):
+        for number in range(size):
+            name, own = f"agent-{number}", {**env, **(variables[number] if variables else {})}
             options = [f"--config={config}", f"--name={name}", f"--data-dir={work / name}"]
             options += ["--bind=127.0.0.1:0", "--api=127.0.0.1:0", *(f"--join={seed.address}" for seed in agents[:1])]
             with open(work / f"{name}.log", "wb") as log:
                 process = subprocess.Popen(
-                    [build.launcher, "agent", *options], env=env, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                    [build.launcher, "agent", *options], env=own, stdin=subprocess.DEVNULL, stdout=log, stderr=log
                 )
             running.callback(stop, process)
             agents.append(Agent(process, Path(log.name)))
