@@ -18,6 +18,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -116,6 +117,9 @@ public final class LeaderDirectory {
 
     /** Returns the most frequent zone. Ties go to the previous zone, then to the lowest label. */
     private static Zone mostFrequent(List<Zone> zones, Zone before) {
+        if (2 * Collections.frequency(zones, before) >= zones.size()) {
+            return before;
+        }
         Map<Zone, Integer> counts = new TreeMap<>();
         zones.forEach(zone -> counts.merge(zone, 1, Integer::sum));
         Zone most = before;

@@ -11,6 +11,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,10 +45,9 @@ final class Announcements {
     private final Budget budget;
     private final UpdateRate rate;
 
-    /** The open announcements, oldest first. They link to each other, because nearly every agent has just one. */
-    private @Nullable Announcement first;
+    /** Oldest first. Not a list, which would double the memory of the single one that nearly every agent has. */
+    private Announcement[] open = new Announcement[1];
 
-    private @Nullable Announcement last;
     private int size;
     private int losslessRounds;
     private int turn;
@@ -59,9 +59,6 @@ final class Announcements {
         int round;
 
         final boolean missed;
-
-        @Nullable
-        Announcement next;
 
         Announcement(Entry entry, int delayRounds, boolean missed) {
             this.missed = missed;
@@ -129,33 +126,22 @@ final class Announcements {
             return;
         }
         int delay = rate.isStreaming() ? Math.clamp(delayRounds, 1, STREAM_DELAY_ROUNDS_MAX) : delayRounds;
-        append(new Announcement(entry, delay, missed));
+        if (size == open.length) {
+            open = Arrays.copyOf(open, 2 * size);
+        }
+        open[size++] = new Announcement(entry, delay, missed);
         schedule();
     }
 
-    private void append(Announcement announcement) {
-        if (last == null) {
-            first = announcement;
-        } else {
-            last.next = announcement;
-        }
-        last = announcement;
-        size++;
-    }
-
     private void removeIf(Predicate<Announcement> done) {
-        Announcement each = first;
-        first = null;
-        last = null;
-        size = 0;
-        while (each != null) {
-            Announcement next = each.next;
-            each.next = null;
-            if (!done.test(each)) {
-                append(each);
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (!done.test(open[i])) {
+                open[kept++] = open[i];
             }
-            each = next;
         }
+        Arrays.fill(open, kept, size, null);
+        size = kept;
     }
 
     /** Records that the multicast missed this agent or a peer. */
@@ -206,7 +192,8 @@ final class Announcements {
         List<Route> routes = new ArrayList<>(1);
         List<Entry> missed = new ArrayList<>(0);
         boolean anyMissed = false;
-        for (Announcement each = first; each != null; each = each.next) {
+        for (int i = 0; i < size; i++) {
+            Announcement each = open[i];
             if (each.round >= 0) {
                 route(routes, TimeSlot.of(each.entry), each.round).entries.add(each.entry);
             }

@@ -74,6 +74,11 @@ public final class Directory {
         return groups[index];
     }
 
+    /** Returns the id of the leader of the group at an index, or 0. */
+    public long leaderAt(int index) {
+        return leaders[index];
+    }
+
     /** Returns a group's descriptor, or null if the group is not listed. */
     public @Nullable Descriptor find(long group) {
         int index = indexOf(group);
