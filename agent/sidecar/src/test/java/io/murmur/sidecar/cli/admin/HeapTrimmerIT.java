@@ -67,8 +67,9 @@ class HeapTrimmerIT {
             long pauses = fullCollections();
             for (int i = 0; i < CHECKS; i++) {
                 if (arguments[0].equals("busy")) {
-                    allocate(runtime.totalMemory() / 8);
-                    HELD.subList((12 << 20) / CHUNK_BYTES, HELD.size()).clear();
+                    for (long bytes = 0; bytes < runtime.totalMemory() / 8; bytes += CHUNK_BYTES) {
+                        HELD.set(0, new byte[CHUNK_BYTES]);
+                    }
                 }
                 trimmer.check();
             }
