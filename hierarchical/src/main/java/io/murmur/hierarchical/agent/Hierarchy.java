@@ -357,6 +357,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             case TimerKinds.GATHER, TimerKinds.INDEX -> queries().fire(kind);
             case TimerKinds.VALUES -> links().fire(Timer.turn(token), queries().gather());
             case TimerKinds.MERGING, TimerKinds.COUNTERS -> merging().fire(token);
+            case TimerKinds.EXPEDITED -> treeProtocol.onExpedited();
             case TimerKinds.ORDERS -> treeProtocol.changes().orders().flush();
             case TimerKinds.COUNT -> treeProtocol.changes().counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));

@@ -75,6 +75,18 @@ final class TreeProtocol {
         if (reports.reach() >= 0) {
             new LongLinkSchedule(local, groups.tree()).tick(settings.formation().reportNanos(), streaming);
         }
+        leadAndReport();
+    }
+
+    /** Handles the timer of {@link LocalGroups#expedite}. */
+    void onExpedited() {
+        groups.onExpedited();
+        if (!local.lifecycle().leaving()) {
+            leadAndReport();
+        }
+    }
+
+    private void leadAndReport() {
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership == null || !membership.leads()) {

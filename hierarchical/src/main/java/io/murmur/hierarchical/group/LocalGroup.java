@@ -383,6 +383,11 @@ public final class LocalGroup implements ElectionHost {
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }
+        boolean reports =
+                event instanceof ElectionEvent.LeaseAcquired || (level > 0 && event instanceof ElectionEvent.Followed);
+        if (reports && replaced != 0) {
+            groups.expedite();
+        }
         local.observe(new TreeEvent.Elected(level, group(), event));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.group;
 
+import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.tree.Contact;
@@ -11,6 +12,7 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -36,6 +38,7 @@ public final class LocalGroups extends TreeKnowledge {
     private @Nullable Absences absences;
     private @Nullable Seats seats;
     private @Nullable GroupPolls polls;
+    private boolean expedited;
     /** The live members of the latest roster that was read. */
     private @Nullable LiveMembers live;
 
@@ -56,7 +59,7 @@ public final class LocalGroups extends TreeKnowledge {
     /** Returns whether a lost group, or an unaccounted member of a former one, may still return. */
     public boolean hasMissing() {
         LostGroups losses = losses();
-        return (losses != null && !losses.lost().isEmpty()) || hasUnaccountedMembers();
+        return (losses != null && losses.count() > 0) || hasUnaccountedMembers();
     }
 
     /**
@@ -410,6 +413,9 @@ public final class LocalGroups extends TreeKnowledge {
         if (membership != null) {
             if (membership.leads()) {
                 updateMembers(membership);
+                if (size(level) > settings.formation().groupMax()) {
+                    expedite();
+                }
             }
             membership.fire(token);
             ProvenMembers proven = membership.proven();
@@ -420,6 +426,22 @@ public final class LocalGroups extends TreeKnowledge {
         if (seats != null) {
             seats.fire(level, token);
         }
+    }
+
+    /**
+     * Runs the leader's duties and the report ahead of the next tick. A split takes several such steps, and a growing
+     * tree would otherwise split again before it has listed the halves.
+     */
+    public void expedite() {
+        if (!expedited) {
+            expedited = true;
+            local.schedule(settings.intervalNanos() / 2, Timer.token(TimerKinds.EXPEDITED, 0));
+        }
+    }
+
+    /** Records that the timer of {@link #expedite} has fired. */
+    public void onExpedited() {
+        expedited = false;
     }
 
     public AddressBook addresses() {

@@ -161,6 +161,11 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         return former != null && former.wasVoterOrLeader(group, agent);
     }
 
+    /** Returns whether an agent was a node of one of this agent's former units. */
+    public boolean wasNode(long unit, long agent) {
+        return former != null && former.wasNode(unit, agent);
+    }
+
     public ElectionStore store() {
         return store;
     }

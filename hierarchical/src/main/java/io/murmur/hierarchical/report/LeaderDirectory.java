@@ -77,8 +77,9 @@ public final class LeaderDirectory {
                 groups.tree(groups.tree().with(Directory.empty(membership.group(), membership.level())));
             }
             Descriptor below = groups.tree().unit(membership.level() - 1);
+            LocalGroup led = groups.at(membership.level() - 1);
             if (below != null) {
-                list(membership.level(), below, 0);
+                list(membership.level(), below, led == null ? 0 : led.replaced());
             }
         }
     }

@@ -17,6 +17,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,6 +244,7 @@ public final class Reports {
 
     /** Applies a leader's update about the units above. */
     public void onAbove(TreeMessage.Above above, long from, Reply reply) {
+        Descriptor before = groups.tree().unit(above.unit().level());
         if (directories().above(above, from, reply)) {
             reach = (byte) above.reach();
             whole = above.whole();
@@ -251,9 +253,17 @@ public final class Reports {
             if (membership != null && above.reach() >= unit.level()) {
                 membership.confirmLeader();
             }
+            if (membership != null && unit.level() > 0 && !membership.isLed() && hasNewLeader(before)) {
+                groups.expedite();
+            }
             if (unit.level() == above.height()) {
                 new KnownTerm(local, groups).observe(SwarmTerm.of(unit));
             }
         }
+    }
+
+    private boolean hasNewLeader(@Nullable Descriptor before) {
+        Descriptor now = before == null ? null : groups.tree().unit(before.level());
+        return before != null && now != null && !Objects.equals(before.node(0), now.node(0));
     }
 }
