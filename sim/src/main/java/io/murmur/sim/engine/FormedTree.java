@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ final class FormedTree {
     /** The outcome of each election, by level and number. Empty unless the tree starts elected. */
     private final List<List<ElectedStart>> outcomes = new ArrayList<>();
 
-    private final List<Roster> rosters = new ArrayList<>();
+    private final List<Roster> rosters;
     private final List<List<KnownTree>> views = new ArrayList<>();
 
     FormedTree(
@@ -65,31 +66,30 @@ final class FormedTree {
         this.seeds = SeedList.of(IntStream.range(0, SEEDS)
                 .mapToObj(seed -> Population.address((int) ((seed + 0.5) * agents / SEEDS)))
                 .toList());
-        rosters.addAll(IntStream.range(0, groups)
-                .parallel()
-                .mapToObj(group -> population.roster(first(group), first(group + 1)))
-                .toList());
+        this.rosters = inParallel(groups, group -> population.roster(first(group), first(group + 1)));
         if (elected) {
-            outcomes.add(outcomes(groups, 0));
-            outcomes.add(outcomes(zones, 1));
-            outcomes.add(outcomes(zones > 1 ? 1 : 0, 2));
+            outcomes.add(inParallel(groups, group -> outcome(0, group)));
+            outcomes.add(inParallel(zones, zone -> outcome(1, zone)));
+            outcomes.add(zones > 1 ? List.of(outcome(2, 0)) : List.of());
         }
         addViews();
     }
 
+    private static <T> List<T> inParallel(int count, IntFunction<T> element) {
+        return IntStream.range(0, count).parallel().mapToObj(element).toList();
+    }
+
     private void addViews() {
+        List<Descriptor> all = inParallel(groups, this::group);
         List<List<Descriptor>> byZone = new ArrayList<>();
         List<Descriptor> units = new ArrayList<>();
         for (int zone = 0; zone < zones; zone++) {
-            List<Descriptor> inZone = new ArrayList<>();
-            for (int group = firstGroup(zone); group < firstGroup(zone + 1); group++) {
-                inZone.add(group(group));
-            }
+            List<Descriptor> inZone = all.subList(firstGroup(zone), firstGroup(zone + 1));
             byZone.add(inZone);
             units.add(zone(zone, inZone));
         }
         if (zones == 0) {
-            addViews(List.of(group(0)), List.of());
+            addViews(all, List.of());
         }
         Directory top = Directory.of(id(2, 0), 2, units);
         Descriptor topUnit = top(units);
@@ -161,12 +161,6 @@ final class FormedTree {
         return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    private List<ElectedStart> outcomes(int count, int level) {
-        return IntStream.range(0, count)
-                .mapToObj(number -> outcome(level, number))
-                .toList();
-    }
-
     /** Returns the state of a group or unit in which the first member was elected and all others have reported. */
     private ElectedStart outcome(int level, int number) {
         int from = level == 0 ? first(number) : level == 1 ? firstGroup(number) : 0;
@@ -197,13 +191,13 @@ final class FormedTree {
     /** Puts an agent that has not started into its group, and into the units above the groups that it leads. */
     void enterElected(Agent agent, int index, long nowNanos) {
         int group = groupOf(index);
-        List<ElectedStart> levels = new ArrayList<>(List.of(outcomes.get(0).get(group)));
+        ElectedStart own = outcomes.get(0).get(group);
+        List<ElectedStart> levels = List.of(own);
         if (zones > 0 && index == first(group)) {
             int zone = zoneOf(group);
-            levels.add(outcomes.get(1).get(zone));
-            if (zones > 1 && group == firstGroup(zone)) {
-                levels.add(outcomes.get(2).getFirst());
-            }
+            ElectedStart unit = outcomes.get(1).get(zone);
+            boolean leadsUnit = zones > 1 && group == firstGroup(zone);
+            levels = leadsUnit ? List.of(own, unit, outcomes.get(2).getFirst()) : List.of(own, unit);
         }
         ((Hierarchy) agent.extension()).enterElected(nowNanos, levels);
     }

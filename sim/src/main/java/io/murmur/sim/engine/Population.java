@@ -11,6 +11,7 @@ import io.murmur.sim.network.Regions;
 import io.murmur.sim.program.Voters;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * The identities of all agents. An agent's id is derived from the seed and spread over 64 bits, its address encodes its
@@ -19,6 +20,9 @@ import java.util.function.IntToLongFunction;
 public final class Population {
     /** The prefix of an IPv4-mapped IPv6 address. */
     private static final long MAPPED = 0xFFFF_0000_0000L;
+
+    /** The size from which a roster is built on several threads. */
+    private static final int PARALLEL_MIN = 10_000;
 
     private final long seed;
     private final Regions regions;
@@ -64,9 +68,11 @@ public final class Population {
         // sorting longs is much faster than sorting members, and leaves the roster almost sorted
         long[] order = new long[to - from];
         Arrays.setAll(order, i -> ((id(from + i) ^ Long.MIN_VALUE) & -1L << Integer.SIZE) | (from + i));
-        Arrays.sort(order);
-        return Roster.of(
-                Arrays.stream(order).mapToObj(each -> member((int) each, 0)).toList());
+        Arrays.parallelSort(order);
+        LongStream sorted = order.length < PARALLEL_MIN
+                ? Arrays.stream(order)
+                : Arrays.stream(order).parallel();
+        return Roster.of(sorted.mapToObj(each -> member((int) each, 0)).toList());
     }
 
     /** Returns an agent's address. It is IPv4, the common case. */
