@@ -27,19 +27,19 @@ final class ShardInbox {
     }
 
     /** Replaces the contents with a shard's datagrams of a slot, grouped by receiver. */
-    void gather(Worker[] senders, int slot, Shard target) {
+    void gather(Worker[] senders, int slot, int shard, int agents) {
         size = 0;
         for (Worker sender : senders) {
-            DatagramQueue queue = sender.outbox.queue(slot, target.index());
+            DatagramQueue queue = sender.outbox.queue(slot, shard);
             if (queue != null) {
                 blackhole += queue.prefetch();
                 queue.forEach(add);
             }
         }
-        if (size < target.count() / SPARSE_AGENTS) {
+        if (size < agents / SPARSE_AGENTS) {
             Arrays.sort(tickets, 0, size);
         } else if (size > 1) {
-            sortByCounting(target.count());
+            sortByCounting(agents);
         }
     }
 

@@ -71,7 +71,7 @@ final class WorkerPool implements AutoCloseable {
     void deliver(int slot, Consumer<Shard> work) {
         each(shard -> {
             Worker worker = shard.worker();
-            worker.inbox.gather(workers, slot, shard);
+            worker.inbox.gather(workers, slot, shard.index(), shard.count());
             work.accept(shard);
             for (Worker sender : workers) {
                 DatagramQueue queue = sender.outbox.queue(slot, shard.index());
