@@ -3,6 +3,7 @@ summary: >
   Every answer is still exact.
 agents: 500
 topology: hierarchical
+bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 60

@@ -4,9 +4,9 @@ agents: 1000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 20
+roundsMax: 30
 network:
   loss: 0.05
-workload: {from: 0, perRound: 1}
+workload: {from: 10, perRound: 1}
 expectations:
   heldWithinRounds: 10

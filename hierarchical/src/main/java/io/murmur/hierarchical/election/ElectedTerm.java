@@ -25,10 +25,6 @@ public record ElectedTerm(Configuration configuration, long leader, Ids deputies
     void applyTo(ElectionContext context) {
         context.advanceTerm(FIRST);
         context.followed.assume(leader, deputies);
-        if (leader == context.id) {
-            context.enter(Leader.leased(context));
-        } else {
-            context.follow();
-        }
+        context.enter(leader == context.id ? Leader.leased(context) : new Follower(context));
     }
 }

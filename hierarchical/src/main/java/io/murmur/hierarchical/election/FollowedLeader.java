@@ -110,7 +110,7 @@ final class FollowedLeader {
             learn(heartbeat);
             lease.grant(leader, context.nowNanos + heartbeat.leaseNanos());
             respond(from, heartbeat);
-            context.follow();
+            context.enter(new Follower(context));
         }
     }
 
@@ -132,9 +132,7 @@ final class FollowedLeader {
             context.advanceTerm(heartbeat.term());
         }
         round = heartbeat.round();
-        if (relay != null && relay.isComplete()) {
-            relay = null;
-        }
+        relay = relay != null && relay.isComplete() ? null : relay;
         context.failures = 0;
         context.clearRemoval();
         context.deferredVote = null;
@@ -147,9 +145,9 @@ final class FollowedLeader {
         if (heartbeat.deputies().size() > 0 && !heartbeat.deputies().equals(deputies)) {
             deputies = context.host.intern(heartbeat.deputies());
         }
-        if (heartbeat.electorate().members().size() > 0
-                && context.configuration().stamp().isBefore(heartbeat.stamp())) {
-            context.configure(new Configuration(heartbeat.stamp(), heartbeat.electorate()));
+        Configuration theirs = new Configuration(heartbeat.stamp(), heartbeat.electorate());
+        if (theirs.members().size() > 0 && context.configuration().stamp().isBefore(theirs.stamp())) {
+            context.configure(theirs);
         }
     }
 

@@ -2,18 +2,17 @@ package io.murmur.hierarchical.election;
 
 /** A leader's record of one follower. */
 final class FollowerProgress {
-    private static final long NEVER = Long.MIN_VALUE;
-
     final long id;
     /** The follower's index in the leader's configuration. */
-    byte index;
+    int index;
 
+    boolean responded;
     /** The send time of the latest heartbeat that it acknowledged. */
-    private long sentNanos = NEVER;
+    long sentNanos;
     /** The number of its configuration; 0 if that is from another term. */
     int number;
 
-    byte priority;
+    int priority;
     /**
      * Whether it did not vote for this leader, or has not responded since it was chosen as a relay. Such members relay
      * last.
@@ -31,15 +30,16 @@ final class FollowerProgress {
     }
 
     void acknowledged(long heartbeatNanos, int configurationNumber, int reportedPriority) {
-        sentNanos = Math.max(sentNanos, heartbeatNanos);
+        sentNanos = responded ? Math.max(sentNanos, heartbeatNanos) : heartbeatNanos;
         number = configurationNumber;
-        priority = (byte) reportedPriority;
+        priority = reportedPriority;
+        responded = true;
         unresponsive = false;
         justRelayed = false;
     }
 
     boolean respondedSince(long nanos) {
-        return sentNanos >= nanos;
+        return responded && sentNanos >= nanos;
     }
 
     /**
@@ -53,8 +53,8 @@ final class FollowerProgress {
         if (unresponsive && relayRound != other.relayRound) {
             return relayRound < other.relayRound;
         }
-        if (sentNanos != other.sentNanos) {
-            return sentNanos > other.sentNanos;
+        if (responded != other.responded || sentNanos != other.sentNanos) {
+            return responded && (!other.responded || sentNanos > other.sentNanos);
         }
         return justRelayed == other.justRelayed ? priority > other.priority : other.justRelayed;
     }

@@ -22,9 +22,6 @@ final class HeartbeatRounds {
     private final @Nullable HeartbeatRound[] rounds = new HeartbeatRound[RETAINED];
     private int count;
 
-    /** Whether some members get the current round's heartbeat outside their slices. */
-    private boolean direct;
-
     HeartbeatRounds(ElectionContext context, FollowerTracker followers) {
         this.context = context;
         this.followers = followers;
@@ -39,11 +36,10 @@ final class HeartbeatRounds {
 
     /** Sends a heartbeat to every member, directly or through relays. */
     void startRound() {
-        context.withdraw();
+        context.queue.withdraw();
         forget(context.nowNanos - context.settings.leaseNanos());
         List<FollowerProgress> missed = missed();
         count++;
-        direct = !missed.isEmpty();
         HeartbeatRound round = new HeartbeatRound(count, context.nowNanos, context.configuration());
         rounds[Math.floorMod(count, RETAINED)] = round;
         for (FollowerProgress follower : missed) {
@@ -58,8 +54,7 @@ final class HeartbeatRounds {
     /** Returns up to {@code directMax} members that the last round missed, least recently contacted first. */
     private List<FollowerProgress> missed() {
         HeartbeatRound last = find(count);
-        int size = followers.all().size();
-        if (last == null || size <= context.settings.directMax() || followers.countResponsive(last.sentNanos) > size) {
+        if (last == null || followers.all().size() <= context.settings.directMax()) {
             return List.of();
         }
         return followers.all().stream()
@@ -72,9 +67,7 @@ final class HeartbeatRounds {
     private void forget(long beforeNanos) {
         for (int i = 0; i < RETAINED; i++) {
             HeartbeatRound round = rounds[i];
-            if (round != null && round.sentNanos < beforeNanos) {
-                rounds[i] = null;
-            }
+            rounds[i] = round == null || round.sentNanos < beforeNanos ? null : round;
         }
     }
 
@@ -94,24 +87,16 @@ final class HeartbeatRounds {
     /** Replaces relays that have not responded. */
     void replaceRelays() {
         HeartbeatRound round = find(count);
-        if (round == null || !awaitsRelay(followers.all()) || !round.configuration.equals(context.configuration())) {
+        if (round == null || !round.configuration.equals(context.configuration())) {
             return;
         }
         for (List<FollowerProgress> slice : slices()) {
             FollowerProgress other = FollowerTracker.relay(slice);
-            if (other.relayRound < count && awaitsRelay(slice)) {
+            if (other.relayRound < count
+                    && slice.stream().anyMatch(follower -> follower.unresponsive && follower.relayRound == count)) {
                 send(round, slice, other);
             }
         }
-    }
-
-    private boolean awaitsRelay(List<FollowerProgress> members) {
-        for (FollowerProgress follower : members) {
-            if (follower.unresponsive && follower.relayRound == count) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Marks the last round's relays, so that other members relay next. */
@@ -123,11 +108,7 @@ final class HeartbeatRounds {
 
     /** Returns the slices, without the members that get this round's heartbeat directly. */
     private List<List<FollowerProgress>> slices() {
-        List<List<FollowerProgress>> slices = Slices.even(followers.all(), context.settings.directMax());
-        if (!direct) {
-            return slices;
-        }
-        return slices.stream()
+        return Slices.even(followers.all(), context.settings.directMax()).stream()
                 .map(slice -> slice.stream()
                         .filter(follower -> follower.directRound < count)
                         .toList())

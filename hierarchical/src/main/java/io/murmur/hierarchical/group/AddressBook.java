@@ -27,15 +27,17 @@ public final class AddressBook {
         this.groups = groups;
     }
 
-    /** Returns the address of a member of the unit at a level, or null if it is unknown. */
-    @Nullable
-    Address find(int level, long id) {
-        Contact named = groups.tree().member(level, id);
+    /** Returns the address of a member of the group at a level, or null if it is unknown. */
+    public @Nullable Address find(int level, long id) {
+        Contact named = level == 0 ? null : groups.tree().member(level, id);
         if (named != null) {
             return named.address();
         }
         Member peer = local.roster().find(id);
-        return peer != null ? peer.address() : cached.get(id);
+        if (peer != null) {
+            return peer.address();
+        }
+        return level == 0 ? null : cached.get(id);
     }
 
     /**
@@ -49,9 +51,7 @@ public final class AddressBook {
         if (cached.isEmpty()) {
             cached = new LinkedHashMap<>();
         }
-        if (!address.equals(cached.get(id))) {
-            cached.put(id, address);
-        }
+        cached.put(id, address);
         if (cached.size() > CACHED_MAX) {
             cached.remove(cached.keySet().iterator().next());
         }

@@ -10,7 +10,9 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Accounts for lost groups that will never report again, because this agent was in them when they ended. A group that
@@ -25,7 +27,7 @@ final class Witness {
 
     private final AgentContext local;
     private final ValueInterner interner;
-    private final RecentGroups<Departure> departures = new RecentGroups<>(DEPARTURES_MAX);
+    private final Map<Long, Departure> departures = new LinkedHashMap<>(2);
 
     private sealed interface Departure {}
 
@@ -52,11 +54,11 @@ final class Witness {
     }
 
     void dissolved(long group) {
-        departures.put(group, interner.intern(new Dissolved()));
+        add(group, interner.intern(new Dissolved()));
     }
 
     void leftUnit(Directory groups, boolean dissolved) {
-        departures.put(groups.unit(), new FromUnit(local.nowMillis(), groups, dissolved));
+        add(groups.unit(), new FromUnit(local.nowMillis(), groups, dissolved));
     }
 
     /** Records the departure from the level-0 group. Must be called while the roster is still that group's. */
@@ -67,12 +69,15 @@ final class Witness {
                 dead.add(member);
             }
         });
-        departures.put(group, new FromGroup(local.nowMillis(), stillAway(voters.members()), voters.quorum(), dead));
+        add(group, new FromGroup(local.nowMillis(), stillAway(voters.members()), voters.quorum(), dead));
     }
 
-    /** Returns the groups and units that this agent may account for. */
-    long[] groups() {
-        return departures.groups();
+    private void add(long group, Departure departure) {
+        departures.remove(group);
+        departures.put(group, departure);
+        if (departures.size() > DEPARTURES_MAX) {
+            departures.remove(departures.keySet().iterator().next());
+        }
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.murmur.hierarchical.legacy;
 
 import io.murmur.hierarchical.wire.Family;
-import io.murmur.protocol.wire.DatagramLayout;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
-import java.nio.ByteBuffer;
+import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,35 +14,30 @@ import org.jspecify.annotations.Nullable;
  * @param asks whether the sender needs a response
  */
 record Hello(boolean legacyMembers, boolean asks, boolean isResponse) {
-    static final int BYTES = 2;
-
     private static final int LEGACY_MEMBERS = 1;
     private static final int ASKS = 2;
     private static final int RESPONSE = 4;
 
     /** Returns null if the body is malformed. */
-    static @Nullable Hello read(DatagramReader datagram, int index) {
-        if (datagram.bodyLength(index) < BYTES) {
+    static @Nullable Hello read(Bytes body) {
+        if (body.length() < 2) {
             return null;
         }
-        int flags = datagram.bytes()[datagram.bodyOffset(index) + 1];
+        int flags = body.at(1);
         return new Hello((flags & LEGACY_MEMBERS) != 0, (flags & ASKS) != 0, (flags & RESPONSE) != 0);
     }
 
     static boolean isIn(DatagramReader datagram) {
         for (int i = 0; i < datagram.size(); i++) {
-            if (datagram.kind(i) == DatagramLayout.EXTENSION && datagram.family(i) == Family.LEGACY) {
+            if (datagram.message(i) instanceof Message.Extension(Bytes body) && body.first() == Family.LEGACY) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Fills a body of {@value #BYTES} bytes, unless the datagram had no room for one. */
-    void write(@Nullable ByteBuffer body) {
+    Message wrap() {
         int flags = (legacyMembers ? LEGACY_MEMBERS : 0) | (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0);
-        if (body != null) {
-            body.put((byte) Family.LEGACY).put((byte) flags);
-        }
+        return new Message.Extension(Bytes.of(new byte[] {Family.LEGACY, (byte) flags}));
     }
 }

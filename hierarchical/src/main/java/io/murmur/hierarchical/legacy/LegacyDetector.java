@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.legacy;
 
+import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.Roles;
@@ -8,6 +9,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +29,16 @@ public final class LegacyDetector {
     private static final long NO_GROUP = 0;
 
     private final AgentContext local;
+    private final HierarchySettings settings;
     private final LocalGroups groups;
 
-    /** The term of the agent that this one reports to. */
-    private long term;
+    /** The agent that this one reports to, and its term. */
+    private long leader;
 
+    private long term;
     private Release leaderRelease = Release.UNKNOWN;
+    /** Whether this agent's group has an old member, according to its leader. */
+    private boolean legacyMembers;
     /** Null until there is any evidence of an old agent. */
     private @Nullable Findings findings;
 
@@ -48,9 +54,6 @@ public final class LegacyDetector {
         /** The old agent that last reported to this one. */
         long reporter;
 
-        /** Whether this agent's group has an old member, according to its leader. */
-        boolean legacyMembers;
-
         long reporterUntilNanos = Long.MIN_VALUE;
         long membersUntilNanos = Long.MIN_VALUE;
 
@@ -59,8 +62,9 @@ public final class LegacyDetector {
         }
     }
 
-    public LegacyDetector(AgentContext local, LocalGroups groups) {
+    public LegacyDetector(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
+        this.settings = settings;
         this.groups = groups;
     }
 
@@ -87,25 +91,18 @@ public final class LegacyDetector {
 
     /** Returns whether this agent's group has an old member. */
     public boolean hasLegacyMembers() {
-        return findings != null && findings.legacyMembers;
+        return legacyMembers;
     }
 
-    /** Assumes that a leader has responded to this agent's first report, and so is of a new release. */
-    public void assumeNewLeader(LocalGroup membership) {
-        groups.reportedTo(membership.election().leader());
-        term = membership.election().term();
-        leaderRelease = Release.NEW;
-    }
-
-    /** Adds this protocol's messages to the datagram of a report, before its receiver is recorded. */
+    /** Adds this protocol's messages to the datagram of a report. */
     public void annotate(LocalGroup membership, long to, DatagramWriter datagram) {
-        if (to != groups.reportedTo() || membership.election().term() != term) {
+        if (to != leader || membership.election().term() != term) {
+            leader = to;
             term = membership.election().term();
             leaderRelease = Release.UNKNOWN;
         }
         if (leaderRelease != Release.OLD) { // an old agent counts each Hello as malformed
-            new Hello(hasLegacyMembers(), leaderRelease == Release.UNKNOWN, false)
-                    .write(datagram.extension(Hello.BYTES));
+            datagram.write(new Hello(legacyMembers, leaderRelease == Release.UNKNOWN, false).wrap());
         }
         if (leaderRelease == Release.UNKNOWN) {
             datagram.write(TreeCodec.wrap(new TreeMessage.Inquiry(NO_GROUP)));
@@ -113,8 +110,8 @@ public final class LegacyDetector {
     }
 
     /** Handles a Hello. Returns false if it is malformed. */
-    public boolean receive(int index, DatagramReader datagram, Reply reply) {
-        Hello hello = Hello.read(datagram, index);
+    public boolean receive(Bytes body, DatagramReader datagram, Reply reply) {
+        Hello hello = Hello.read(body);
         if (hello == null) {
             return false;
         }
@@ -122,23 +119,23 @@ public final class LegacyDetector {
             onResponse(hello, datagram.sender());
         } else if (hello.asks() || isOutdated(hello, datagram)) {
             if (local.limiter().sent() < local.limiter().regularMax() / 2) { // the next report asks again
-                new Hello(hasLegacyMembers(), false, true).write(reply.extension(Hello.BYTES));
+                reply.add(new Hello(legacyMembers, false, true).wrap());
             }
         }
         return true;
     }
 
     private boolean isOutdated(Hello hello, DatagramReader datagram) {
-        return hello.legacyMembers() != hasLegacyMembers() && datagram.group() == local.group() && leadsGroup();
+        return hello.legacyMembers() != legacyMembers && datagram.group() == local.group() && leadsGroup();
     }
 
     private void onResponse(Hello hello, long from) {
-        if (from == groups.reportedTo()) {
+        if (from == leader) {
             leaderRelease = Release.NEW;
             if (isLedBy(groups.at(0), from)) {
-                boolean found = hello.legacyMembers() && mayHaveOldAgents();
-                if (found != hasLegacyMembers()) {
-                    findings().legacyMembers = found;
+                legacyMembers = hello.legacyMembers() && mayHaveOldAgents();
+                if (legacyMembers) {
+                    var _ = findings();
                 }
             }
         }
@@ -149,7 +146,7 @@ public final class LegacyDetector {
         if (message instanceof TreeMessage.Report report && !Hello.isIn(datagram) && mayHaveOldAgents()) {
             onOldReport(report, datagram.sender());
         } else if (message instanceof TreeMessage.Left(long group) && group == NO_GROUP) {
-            if (datagram.sender() == groups.reportedTo() && mayHaveOldAgents()) {
+            if (datagram.sender() == leader && mayHaveOldAgents()) {
                 leaderRelease = Release.OLD;
                 var _ = findings();
             }
@@ -171,7 +168,7 @@ public final class LegacyDetector {
         found.reporterUntilNanos = holdUntilNanos();
         if (report.level() == 0) {
             found.membersUntilNanos = holdUntilNanos();
-            found.legacyMembers = true;
+            legacyMembers = true;
         }
     }
 
@@ -182,15 +179,15 @@ public final class LegacyDetector {
             return;
         }
         if (leadsGroup()) {
-            found.legacyMembers = local.nowNanos() < found.membersUntilNanos;
+            legacyMembers = local.nowNanos() < found.membersUntilNanos;
         } else {
-            found.legacyMembers |= followsOldLeader(0);
+            legacyMembers |= followsOldLeader(0);
             // if this agent is elected, the finding holds until the members have reported
-            found.membersUntilNanos = found.legacyMembers ? holdUntilNanos() : Long.MIN_VALUE;
+            found.membersUntilNanos = legacyMembers ? holdUntilNanos() : Long.MIN_VALUE;
         }
         long witnessed = local.nowNanos() < found.reporterUntilNanos ? found.reporter : 0;
         for (int level = 0; level <= groups.highest(); level++) {
-            witnessed = followsOldLeader(level) ? groups.reportedTo() : witnessed;
+            witnessed = followsOldLeader(level) ? leader : witnessed;
         }
         found.marker.tick(witnessed, Math.max(0, groups.tree().top()));
     }
@@ -199,7 +196,7 @@ public final class LegacyDetector {
         LocalGroup membership = groups.at(level);
         return leaderRelease == Release.OLD
                 && membership != null
-                && isLedBy(membership, groups.reportedTo())
+                && isLedBy(membership, leader)
                 && membership.election().term() == term;
     }
 
@@ -213,15 +210,13 @@ public final class LegacyDetector {
     }
 
     private long holdUntilNanos() {
-        return local.nowNanos() + groups.settings().formation().vanishedNanos();
+        return local.nowNanos() + settings.formation().vanishedNanos();
     }
 
     private Findings findings() {
         if (findings == null) {
             findings = new Findings(new Marker(
-                    local,
-                    LegacyEvidence.Kind.OLD_RELEASE,
-                    groups.settings().formation().reportNanos()));
+                    local, LegacyEvidence.Kind.OLD_RELEASE, settings.formation().reportNanos()));
         }
         return findings;
     }

@@ -164,8 +164,7 @@ final class Multicast {
     void receive(SpreadMessage.Carry carry, DatagramReader datagram, Reply reply) {
         queue().acknowledge(new SpreadMessage.CarryAck(carry.number()), reply);
         int entries = 0;
-        for (int i = 0; i < datagram.size(); i++) {
-            Message message = datagram.kind(i) == DatagramLayout.EXTENSION ? null : datagram.message(i);
+        for (Message message : datagram.messages()) {
             if (message instanceof Message.Push push) {
                 entries++;
                 Entry held = local.state().get(push.entry().key());

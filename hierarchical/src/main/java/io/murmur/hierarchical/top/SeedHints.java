@@ -34,11 +34,8 @@ public final class SeedHints {
         if (parent != null && tree.leaderLacksDirectory(reach + 1)) {
             hintNeighbour(local, parent, top, leader);
         }
-        if (seeds.isEmpty()) {
-            return;
-        }
         double agentsMin = local.roster().live() * Math.pow(Math.max(2, settings.groupMin()), reach);
-        if (local.random().nextDouble() * agentsMin >= 1) {
+        if (seeds.isEmpty() || local.random().nextDouble() * agentsMin >= 1) {
             return;
         }
         Address seed = seeds.get(local.random().nextInt(seeds.size()));

@@ -9,8 +9,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes a group to the rest of the tree: its level, its zone and its nodes, the members that represent it. Written
  * by the group's leader. A later descriptor supersedes an earlier one.
+ *
+ * @param group the group's id, not 0
+ * @param level 0 for a group of agents; the members of a group at level l lead groups at level l-1
+ * @param term the term of the leader that wrote it
+ * @param number the descriptor's sequence number within that term
+ * @param nodes the leader, then its deputies and other members; up to {@value #NODES_MAX}
+ * @param zone the most common zone of the agents below it
  */
-public final class Descriptor {
+public record Descriptor(long group, int level, long term, int number, List<Contact> nodes, Zone zone) {
     /** The maximum number of nodes. */
     public static final int NODES_MAX = 16;
     /** The maximum number of nodes in a brief descriptor. */
@@ -18,67 +25,17 @@ public final class Descriptor {
     /** The highest level. */
     public static final int LEVEL_MAX = 7;
 
-    private final long group;
-    private final int level;
-    private final long term;
-    private final int number;
-    private final List<Contact> nodes;
-    private final Zone zone;
-    private final long leader;
-    private final long fingerprint;
-
-    /**
-     * Creates a descriptor.
-     *
-     * @param group the group's id, not 0
-     * @param level 0 for a group of agents; the members of a group at level l lead groups at level l-1
-     * @param term the term of the leader that wrote it
-     * @param number the descriptor's sequence number within that term
-     * @param nodes the leader, then its deputies and other members; up to {@value #NODES_MAX}
-     * @param zone the most common zone of the agents below it
-     */
-    public Descriptor(long group, int level, long term, int number, List<Contact> nodes, Zone zone) {
+    public Descriptor {
         if (group == 0 || level < 0 || level > LEVEL_MAX || term < 0 || number < 0 || nodes.size() > NODES_MAX) {
             throw new IllegalArgumentException("invalid descriptor: group " + Long.toHexString(group) + ", level "
                     + level + ", " + nodes.size() + " nodes");
         }
-        this.group = group;
-        this.level = level;
-        this.term = term;
-        this.number = number;
-        this.nodes = List.copyOf(nodes);
-        this.zone = zone;
-        this.leader = nodes.isEmpty() ? 0 : nodes.getFirst().id();
-        this.fingerprint = hash();
+        nodes = List.copyOf(nodes);
     }
 
     /** A group whose zone is unknown. */
     public Descriptor(long group, int level, long term, int number, List<Contact> nodes) {
         this(group, level, term, number, nodes, Zone.NONE);
-    }
-
-    public long group() {
-        return group;
-    }
-
-    public int level() {
-        return level;
-    }
-
-    public long term() {
-        return term;
-    }
-
-    public int number() {
-        return number;
-    }
-
-    public List<Contact> nodes() {
-        return nodes;
-    }
-
-    public Zone zone() {
-        return zone;
     }
 
     /**
@@ -101,11 +58,6 @@ public final class Descriptor {
         return term != other.term ? term > other.term : number > other.number;
     }
 
-    /** Returns the id of the first node, or 0 if there is none. */
-    long leader() {
-        return leader;
-    }
-
     /** Returns the node at an index, or null if there is none. The leader is at 0. */
     public @Nullable Contact node(int number) {
         return number >= 0 && number < nodes.size() ? nodes.get(number) : null;
@@ -121,12 +73,13 @@ public final class Descriptor {
         return -1;
     }
 
-    /** Returns a 64-bit hash of this descriptor, for indexes and digests. */
-    public long fingerprint() {
-        return fingerprint;
+    @Override
+    public int hashCode() {
+        return Long.hashCode(fingerprint());
     }
 
-    private long hash() {
+    /** Returns a 64-bit hash of this descriptor, for indexes and digests. */
+    public long fingerprint() {
         long sum = SplitMix64.next(group
                 ^ SplitMix64.next(term ^ SplitMix64.next(number ^ zone.label().hashCode())));
         for (Contact node : nodes) {
@@ -136,29 +89,5 @@ public final class Descriptor {
                     ^ SplitMix64.next(at.high() ^ SplitMix64.next(at.low() ^ SplitMix64.next(at.port()))));
         }
         return sum;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other == this
-                || (other instanceof Descriptor that
-                        && fingerprint == that.fingerprint
-                        && group == that.group
-                        && level == that.level
-                        && term == that.term
-                        && number == that.number
-                        && nodes.equals(that.nodes)
-                        && zone.equals(that.zone));
-    }
-
-    @Override
-    public int hashCode() {
-        return Long.hashCode(fingerprint);
-    }
-
-    @Override
-    public String toString() {
-        return "Descriptor[group=%d, level=%d, term=%d, number=%d, nodes=%s, zone=%s]"
-                .formatted(group, level, term, number, nodes, zone);
     }
 }

@@ -71,12 +71,7 @@ public record Summary(
 
     /** Returns this summary with its time clamped to {@code nowMillis}, to allow for clock skew. */
     public Summary clampedTo(long nowMillis) {
-        return asOfMillis <= nowMillis ? this : asOf(nowMillis);
-    }
-
-    /** Returns this summary with another time. */
-    public Summary asOf(long millis) {
-        return new Summary(live, groups, missing, root, holders, loads, millis, absent);
+        return new Summary(live, groups, missing, root, holders, loads, Math.min(asOfMillis, nowMillis), absent);
     }
 
     private int holdersOf(long wanted) {

@@ -92,11 +92,7 @@ final class TreeParts {
     }
 
     private static int bytes(List<Contact> contacts) {
-        int sum = 0;
-        for (Contact contact : contacts) {
-            sum += bytes(contact);
-        }
-        return sum;
+        return contacts.stream().mapToInt(TreeParts::bytes).sum();
     }
 
     /** Returns the encoded size of a descriptor in bytes. */

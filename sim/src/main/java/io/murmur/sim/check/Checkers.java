@@ -35,8 +35,7 @@ public final class Checkers {
 
     /** Runs the standard checkers. */
     public void check(ObservedSwarm view) {
-        ObservedSwarm captured = view.captured();
-        all.forEach(checker -> checker.check(captured));
+        all.forEach(checker -> checker.check(view));
     }
 
     public List<Violation> violations() {

@@ -95,9 +95,7 @@ final class ResultPrinter {
     }
 
     private void print() {
-        boolean isResumed = request.given().containsKey("from");
-        ResultTable table =
-                new ResultTable(out, isResumed ? null : request.scenario().bootstrap());
+        ResultTable table = new ResultTable(out);
         if (request.runs() == 1) {
             table.print(results.getFirst());
         } else {

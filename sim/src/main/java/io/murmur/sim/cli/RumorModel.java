@@ -43,7 +43,7 @@ final class RumorModel {
             return "timing network";
         }
         if (scenario.bootstrap() != Bootstrap.KNOWN) {
-            return "bootstrap " + SwarmOptions.word(scenario.bootstrap());
+            return "bootstrap seeds";
         }
         if (!scenario.faults().isEmpty()) {
             return "faults";

@@ -35,7 +35,6 @@ final class SnapshotOptions {
             "--seed",
             "--threads",
             "--progress",
-            "--heap",
             "--json");
 
     @Option(names = "--save", paramLabel = "FILE", description = "Saves the swarm at the end of the run.")
@@ -138,14 +137,9 @@ final class SnapshotOptions {
         return next;
     }
 
-    /** Returns the options for resuming: the saved seed and shard size, and the rest as requested. */
+    /** Returns the options for resuming: the saved seed and shard size, with the requested threads and end. */
     static Options options(SavedRun run, Options requested) {
-        return new Options(
-                run.head().seed(),
-                requested.threads(),
-                run.head().shardSize(),
-                requested.end(),
-                requested.measuresHeap());
+        return new Options(run.head().seed(), requested.threads(), run.head().shardSize(), requested.end());
     }
 
     Checkpointer checkpointer() {

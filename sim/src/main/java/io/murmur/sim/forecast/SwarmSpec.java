@@ -1,6 +1,5 @@
 package io.murmur.sim.forecast;
 
-import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.network.Latency;
@@ -70,19 +69,16 @@ public record SwarmSpec(
     Plan plan(long seed, int threads) {
         Regions regions = new Regions(zones, block(), zones > 1, between);
         NetworkConditions conditions = new NetworkConditions(seed, loss, 0, 0, within, regions, List.of());
-        HierarchySettings tree = settings.hierarchy();
-        boolean elected = tree != null && Plan.canStartElected(agents, tree);
         return new Plan(
                         agents,
                         agents,
                         settings.settings(),
-                        tree,
+                        settings.hierarchy(),
                         TimingKind.NETWORK,
                         seed,
                         threads,
                         Plan.shardSize(agents, TimingKind.NETWORK),
                         conditions)
-                .withStart(elected ? Plan.Start.AT_REST : Plan.Start.FORMED)
                 .withPairs(settings.pairsMax());
     }
 }

@@ -168,10 +168,9 @@ public final class Simulation {
             OperationTracer telemetry,
             RunObserver observer,
             Checkpointer checkpointer) {
-        progress.settingUp();
         long startNanos = System.nanoTime();
-        long heap = options.measuresHeap() ? heap() : 0;
-        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), plan.timing(), observer);
+        long heap = heap();
+        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
@@ -191,9 +190,8 @@ public final class Simulation {
      */
     public static Result resume(
             SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
-        progress.settingUp();
         long startNanos = System.nanoTime();
-        long heap = options.measuresHeap() ? heap() : 0;
+        long heap = heap();
         OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
         ObjectGraph graph = Swarm.graph();
         try (Input from = saved.content(graph)) {
@@ -204,7 +202,7 @@ public final class Simulation {
             Plan plan = plan(old, next == null ? old : next, options, null);
             if (next != null) {
                 boolean counted = saved.head().whole() && isCounted(next);
-                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, plan.timing(), RunObserver.NONE));
+                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
             }
             EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, RunObserver.NONE);
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
@@ -263,7 +261,7 @@ public final class Simulation {
                 options.threads(),
                 options.shardSize(scenario.places(), scenario.timing()),
                 now.network().conditions(options.seed()),
-                scenario.bootstrap().isAtRest() ? Plan.Start.AT_REST : Plan.Start.FORMED,
+                scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
                 scenario.needsExtension(),
@@ -277,8 +275,6 @@ public final class Simulation {
     }
 
     private void runRounds(Progress progress, Checkpointer checkpointer) {
-        progress.started(Progress.Schedule.of(scenario, roundsMax), swarm::roundsWithFraction);
-        progress.passed(injector.running(), tracker.holders());
         while (!settled && !hasFailed() && swarm.rounds() < roundsMax) {
             checkpointer.saveIfDue(this, swarm.rounds(), false);
             round();
@@ -290,14 +286,13 @@ public final class Simulation {
             recordGrowth();
             check();
             observer.onRound(swarm);
-            progress.passed(tracker.live() > 0 ? tracker.live() : injector.running(), tracker.holders());
+            progress.passed(swarm.rounds(), roundsMax, tracker.holders(), tracker.live());
             settled = swarm.rounds() > scenario.quiescentFrom()
                     && (operations == null || operations.isOver())
                     && checks.settled()
                     && (programs == null
                             || programs.finish(() -> quiet.quiet() && ConvergenceChecker.disagreeing(view) == 0));
         }
-        progress.finishing();
     }
 
     /** Returns whether a program has thrown, which ends the run before its expectations can be judged. */
@@ -364,7 +359,8 @@ public final class Simulation {
         checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
-        double heapBytes = options.measuresHeap() ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
+        boolean collects = scenario.operations().isEmpty(); // a full collection takes longer than a question
+        double heapBytes = collects ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
         if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
             checkers.check(view);
         }
@@ -387,7 +383,6 @@ public final class Simulation {
                 scenario.network().loss(),
                 options,
                 tracker.slowest(),
-                tracker.slowestNanos(),
                 tracker.distribution(),
                 elapsed,
                 (figures.sent() - before.sent()) * perAgent,

@@ -65,7 +65,7 @@ final class SmallTree implements AutoCloseable {
                 1,
                 agents,
                 scenario.network().conditions(seed),
-                Plan.Start.AT_REST,
+                Plan.Start.ELECTED,
                 FactPlan.NONE,
                 0,
                 false,

@@ -167,7 +167,8 @@ final class EntryWriter {
     }
 
     ExpiryIndex expiries() {
-        return gossip.merger().expiries();
+        KeyExpirer expirer = gossip.merger().expirer();
+        return expirer == null ? ExpiryIndex.NONE : expirer.expiries();
     }
 
     /** Handles the expiry timer. */

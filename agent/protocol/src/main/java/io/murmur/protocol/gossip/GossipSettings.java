@@ -1,7 +1,5 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.host.Spread;
-
 /**
  * The gossip settings.
  *
@@ -36,7 +34,7 @@ public record GossipSettings(
         long contentBytesMax,
         int convergenceSamples) {
     /** The maximum fanout. */
-    public static final int FANOUT_MAX = Spread.FANOUT_MAX;
+    public static final int FANOUT_MAX = 31;
 
     private static final long MILLI = 1_000_000L;
 

@@ -14,12 +14,16 @@ final class Cursor {
     private int end;
     private @Nullable Malformed error;
 
-    /** Resets the cursor to a byte range. */
-    void reset(byte[] from, int at, int until) {
+    /**
+     * Resets the cursor to a byte range.
+     *
+     * @param known an error that was already found, or null
+     */
+    void reset(byte[] from, int at, int until, @Nullable Malformed known) {
         bytes = from;
         position = at;
         end = until;
-        error = null;
+        error = known;
     }
 
     /** Returns the first error, or null. */
@@ -33,14 +37,6 @@ final class Cursor {
         if (error == null) {
             error = reason;
         }
-    }
-
-    byte[] bytes() {
-        return bytes;
-    }
-
-    int position() {
-        return position;
     }
 
     /** Returns the number of bytes remaining. */

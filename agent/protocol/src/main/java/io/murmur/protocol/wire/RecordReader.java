@@ -14,24 +14,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordReader {
     private final byte[] bytes;
-    private final int end;
     private int position;
     private boolean failed;
 
     public RecordReader(Bytes bytes) {
-        this(bytes.toArray(), 0, bytes.length());
-    }
-
-    /** Reads a range of an array in place. It must not change meanwhile. */
-    public RecordReader(byte[] bytes, int offset, int length) {
-        this.bytes = bytes;
-        this.position = offset;
-        this.end = offset + length;
+        this.bytes = bytes.toArray();
     }
 
     /** Returns whether every field was present and valid, and no bytes remain. */
     public boolean isComplete() {
-        return !failed && position == end;
+        return !failed && position == bytes.length;
     }
 
     /** Records an error unless the condition is true. */
@@ -46,39 +38,52 @@ public final class RecordReader {
     }
 
     private boolean has(int size) {
-        check(size >= 0 && end - position >= size);
+        check(size >= 0 && bytes.length - position >= size);
         return !failed;
     }
 
-    /** Skips a field, and returns its offset. */
-    private int next(int size) {
-        position += size;
-        return position - size;
+    private long number(int size) {
+        if (!has(size)) {
+            return 0;
+        }
+        long value = 0;
+        for (int i = 0; i < size; i++) {
+            value = (value << 8) | (bytes[position++] & 0xFF);
+        }
+        return value;
     }
 
     public int u8() {
-        return has(1) ? bytes[next(1)] & 0xFF : 0;
+        return (int) number(1);
     }
 
     public int u16() {
-        return has(2) ? DatagramLayout.u16(bytes, next(2)) : 0;
+        return (int) number(2);
     }
 
     public int u32() {
-        return has(4) ? DatagramLayout.i32(bytes, next(4)) : 0;
+        return (int) number(4);
     }
 
     public long u64() {
-        return has(8) ? DatagramLayout.u64(bytes, next(8)) : 0;
+        return number(8);
     }
 
     public Hash hash() {
-        return has(Hash.BYTES) ? Hash.read(bytes, next(Hash.BYTES)) : Hash.ZERO;
+        if (!has(Hash.BYTES)) {
+            return Hash.ZERO;
+        }
+        position += Hash.BYTES;
+        return Hash.read(bytes, position - Hash.BYTES);
     }
 
     /** Reads {@code length} bytes. */
     public Bytes bytes(int length) {
-        return has(length) ? Bytes.copyOf(bytes, next(length), length) : Bytes.NONE;
+        if (!has(length)) {
+            return Bytes.NONE;
+        }
+        position += length;
+        return Bytes.copyOf(bytes, position - length, length);
     }
 
     /** Reads length-prefixed bytes. More than {@code lengthMax} is an error. */

@@ -1,7 +1,6 @@
 package io.murmur.protocol.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,14 +27,14 @@ import org.junit.jupiter.api.Test;
 class PeerSelectorTest {
     private static final int PEERS = 100;
 
-    private final PeerTable contacts = new PeerTable(256);
+    private final PeerSelector contacts = contacts(PEERS);
 
-    private static AgentContext agent(int peers) {
+    private static PeerSelector contacts(int peers) {
         Toolkit tools = Tools.plain(entry -> true);
         List<Member> all = LongStream.rangeClosed(0, peers)
                 .mapToObj(id -> new Member(id, new Address(0, id, 1), 0, Status.ALIVE, ""))
                 .toList();
-        return new AgentContext(
+        AgentContext local = new AgentContext(
                 peers,
                 new RecordingHost(),
                 tools,
@@ -44,14 +43,14 @@ class PeerSelectorTest {
                 Roster.of(all),
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 0));
+        return new PeerSelector(local, GossipSettings.lan(), 256);
     }
 
-    private static int[] chosen(@Nullable PeerTable table, int peers, int rounds, int count) {
-        AgentContext local = agent(peers);
+    private static int[] chosen(PeerSelector contacts, int peers, int rounds, int count) {
         int[] times = new int[peers + 1];
         @Nullable Member[] into = new Member[count];
         for (int i = 0; i < rounds; i++) {
-            int found = PeerSelector.choose(local, table, GossipSettings.lan().uniformShare(), into, count);
+            int found = contacts.choose(into, count);
             assertEquals(count, found);
             for (Member member : into) {
                 assertNotNull(member);
@@ -65,7 +64,7 @@ class PeerSelectorTest {
 
     @Test
     void selectionIsUniformWithoutStatistics() {
-        int[] times = chosen(null, PEERS, 20_000, 3);
+        int[] times = chosen(contacts, PEERS, 20_000, 3);
         for (int peer = 0; peer < PEERS; peer++) {
             assertEquals(600, times[peer], 120, "peer " + peer);
         }
@@ -73,7 +72,7 @@ class PeerSelectorTest {
 
     @Test
     void selectsEveryPeerOfASmallSwarm() {
-        chosen(null, 5, 500, 5);
+        chosen(contacts(5), 5, 500, 5);
     }
 
     /** Otherwise the slowest peers would never be contacted, and the gossip graph could split. */
@@ -101,7 +100,7 @@ class PeerSelectorTest {
                 contacts.onResponse(peer, 500_000);
             }
             for (long peer = 0; peer < 10; peer++) {
-                contacts.onTimeout(peer);
+                contacts.onTimeout(peer, 500_000);
             }
         }
         int[] times = chosen(contacts, PEERS, 20_000, 3);
@@ -128,32 +127,9 @@ class PeerSelectorTest {
 
     @Test
     void aTimeoutCountsAsARoundTripOfThatLength() {
-        AgentContext local = agent(PEERS);
-        Exchanges exchanges = new Exchanges(local, false);
-        exchanges.startRound(2, 0);
-        int answered = exchanges.open(1);
-        exchanges.open(2);
-        local.now(500_000);
-        assertTrue(exchanges.close(answered, 1, local));
-        local.now(150_000_000);
-        assertEquals(1, exchanges.expire(local));
-        assertEquals(150_000_000, exchanges.roundTripNanos());
-    }
-
-    @Test
-    void anExchangeIsClosedOnceAndOnlyByItsPeer() {
-        AgentContext local = agent(PEERS);
-        Exchanges exchanges = new Exchanges(local, false);
-        exchanges.startRound(3, 0);
-        int[] numbers = {exchanges.open(0), exchanges.open(1), exchanges.open(2)};
-        for (int peer = 0; peer < 2; peer++) {
-            assertFalse(exchanges.close(numbers[peer], peer + 1, local));
-            assertTrue(exchanges.close(numbers[peer], peer, local));
-            assertFalse(exchanges.close(numbers[peer], peer, local));
-        }
-        exchanges.startRound(1, 0);
-        assertEquals(numbers[2] + 1, exchanges.open(2));
-        assertFalse(exchanges.close(numbers[2], 2, local), "a response to the previous round");
+        contacts.onResponse(1, 500_000);
+        contacts.onTimeout(2, 150_000_000);
+        assertEquals(150_000_000, contacts.roundTripNanos());
     }
 
     /** Zero is a valid id. */

@@ -81,9 +81,6 @@ public final class KeyRotation implements Feature {
 
     /** Returns the newest plan that its author was allowed to issue, or null. */
     private @Nullable KeyPlan plan() {
-        if (!entries.hasPlans()) {
-            return null;
-        }
         // An older plan must not take the place of a revoked agent's, or the keys would roll back.
         return entries.plans().stream()
                 .filter(permits::allows)
@@ -248,9 +245,7 @@ public final class KeyRotation implements Feature {
     @Override
     public void tick() {
         synchronized (keys) {
-            if (entries.hasPlans()) {
-                reportRefusal();
-            }
+            reportRefusal();
             KeyPlan plan = plan();
             String problem = plan == null ? "" : adopt(plan);
             if (problem.isEmpty()) {

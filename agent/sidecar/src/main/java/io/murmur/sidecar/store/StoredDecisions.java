@@ -16,8 +16,6 @@ final class StoredDecisions implements DecisionStore {
     /** Null if there is no disk. */
     private final @Nullable Runnable save;
 
-    private final Runnable onChange;
-
     // guarded by this
     private final Map<String, byte[]> kept;
     private Map<String, byte[]> changed = new HashMap<>();
@@ -37,15 +35,14 @@ final class StoredDecisions implements DecisionStore {
      * @param restored the records of the previous run
      * @param save requests a save and waits briefly for it
      */
-    StoredDecisions(Map<String, byte[]> restored, @Nullable Runnable save, Runnable onChange) {
+    StoredDecisions(Map<String, byte[]> restored, @Nullable Runnable save) {
         this.kept = new HashMap<>(restored);
         this.save = save;
-        this.onChange = onChange;
     }
 
     /** Returns a store without a disk. That is safe for an agent that gets a new identity on every start. */
     static StoredDecisions ephemeral() {
-        return new StoredDecisions(Map.of(), null, () -> {});
+        return new StoredDecisions(Map.of(), null);
     }
 
     @Override
@@ -101,7 +98,6 @@ final class StoredDecisions implements DecisionStore {
                 kept.put(name, bytes);
             }
         });
-        onChange.run();
         return ++changes;
     }
 

@@ -17,11 +17,6 @@ public final class LoopTimers {
     /** Timers due within this time of each other share one event loop timer. */
     private static final long SLACK_NANOS = 20_000;
 
-    private static final long NEVER = Long.MAX_VALUE - 2 * SLACK_NANOS;
-
-    /** The longest wait, since the event loop's clock misses a suspend. Probes normally wake the loop sooner. */
-    private static final long WAIT_NANOS_MAX = 1_500_000_000L;
-
     private final EventLoop loop;
     private final LongSupplier clock;
     private final LongConsumer fire;
@@ -37,7 +32,7 @@ public final class LoopTimers {
      * Creates an empty heap.
      *
      * @param fire called with the token of each timer that is due
-     * @param afterwards called once after each batch of such calls, and at least every 1.5 s
+     * @param afterwards called once after each batch of such calls
      */
     public LoopTimers(EventLoop loop, LongSupplier clock, LongConsumer fire, Runnable afterwards) {
         this.loop = loop;
@@ -72,14 +67,12 @@ public final class LoopTimers {
     }
 
     private void arm() {
-        long earliest = size == 0 ? NEVER : deadlines[0];
-        if (stopped || earliest + SLACK_NANOS >= armedNanos) {
+        if (stopped || size == 0 || deadlines[0] + SLACK_NANOS >= armedNanos) {
             return;
         }
         disarm();
-        long now = clock.getAsLong();
-        long delay = Math.clamp(earliest - now, 0, WAIT_NANOS_MAX);
-        armedNanos = Math.min(earliest, now + delay);
+        armedNanos = deadlines[0];
+        long delay = Math.max(0, armedNanos - clock.getAsLong());
         armed = loop.schedule(this::fireDue, delay, TimeUnit.NANOSECONDS);
     }
 

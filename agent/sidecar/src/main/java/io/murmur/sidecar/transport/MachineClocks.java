@@ -1,5 +1,10 @@
 package io.murmur.sidecar.transport;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 /** A machine's three clocks: monotonic, wall and uptime. Comparing them reveals suspends and wall-clock steps. */
 interface MachineClocks {
     /** The {@link #uptimeNanos} of a system that does not report it. */
@@ -17,6 +22,8 @@ interface MachineClocks {
     /** Returns this machine's clocks. Only Linux reports its uptime. */
     static MachineClocks system() {
         return new MachineClocks() {
+            private static final Path UPTIME = Path.of("/proc/uptime");
+
             @Override
             public long awakeNanos() {
                 return System.nanoTime();
@@ -29,7 +36,12 @@ interface MachineClocks {
 
             @Override
             public long uptimeNanos() {
-                return Uptime.nanos();
+                try {
+                    String text = Files.readString(UPTIME, StandardCharsets.US_ASCII);
+                    return (long) (Double.parseDouble(text.substring(0, text.indexOf(' '))) * 1e9);
+                } catch (IOException | RuntimeException e) {
+                    return UNKNOWN;
+                }
             }
         };
     }

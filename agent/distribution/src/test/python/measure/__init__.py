@@ -1,1 +1,0 @@
-"""`./murmur measure`: the headline figures of this checkout beside those of another commit."""
