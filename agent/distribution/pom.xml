@@ -105,7 +105,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
-            <id>one-jar</id>
+            <id>murmur-jar</id>
             <phase>package</phase>
             <goals>
               <goal>shade</goal>
@@ -117,6 +117,8 @@
                 <excludes>
                   <exclude>info.picocli:picocli</exclude>
                   <exclude>com.google.errorprone:*</exclude>
+                  <exclude>org.apache.ratis:*</exclude>
+                  <exclude>org.slf4j:*</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -144,14 +146,18 @@
                     <exclude>META-INF/versions/**</exclude>
                   </excludes>
                 </filter>
-                <!-- The packages are for Linux. -->
+                <!-- These are in ledger.jar. The API and the formats stay, for commands and state machines. -->
                 <filter>
-                  <artifact>org.apache.ratis:*</artifact>
+                  <artifact>io.murmur:murmur-ledger</artifact>
                   <excludes>
-                    <exclude>**/*.dll</exclude>
-                    <exclude>**/*.jnilib</exclude>
+                    <exclude>io/murmur/ledger/link/**</exclude>
+                    <exclude>io/murmur/ledger/node/**</exclude>
+                    <exclude>io/murmur/ledger/raft/**</exclude>
+                    <exclude>io/murmur/ledger/request/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
+                <!-- The packages are for Linux. -->
                 <filter>
                   <artifact>tech.pegasys:jblst</artifact>
                   <excludes>
@@ -159,11 +165,12 @@
                     <exclude>**/*.dylib</exclude>
                   </excludes>
                 </filter>
-                <!-- The native library is installed with those of the runtime. -->
+                <!-- The native library is installed with those of the runtime. As a service, it would load at every start. -->
                 <filter>
                   <artifact>software.amazon.cryptools:*</artifact>
                   <excludes>
                     <exclude>**/*.so</exclude>
+                    <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -177,6 +184,53 @@
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ledger-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <outputFile>${project.build.directory}/ledger.jar</outputFile>
+              <artifactSet>
+                <includes>
+                  <include>io.murmur:murmur-ledger</include>
+                  <include>org.apache.ratis:*</include>
+                  <include>org.slf4j:*</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>**/module-info.class</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>**/*.dll</exclude>
+                    <exclude>**/*.jnilib</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.murmur:murmur-ledger</artifact>
+                  <includes>
+                    <include>io/murmur/ledger/link/**</include>
+                    <include>io/murmur/ledger/node/**</include>
+                    <include>io/murmur/ledger/raft/**</include>
+                    <include>io/murmur/ledger/request/**</include>
+                    <include>META-INF/services/**</include>
+                  </includes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
+                  <addHeader>false</addHeader>
                 </transformer>
               </transformers>
             </configuration>

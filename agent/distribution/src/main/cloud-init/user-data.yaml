@@ -19,7 +19,7 @@ write_files:
         join: [SEEDS]
       security:
         keyFile: /etc/murmur/swarm.key
-        seals: batch
+        envelopeMin: 2   # use 1 to join a swarm that has agents of release 0.1
       store:
         dataDir: /var/lib/murmur
 
@@ -33,6 +33,6 @@ runcmd:
     curl --fail --silent --show-error --location --retry 5 --output "$package" 'PACKAGE_URL'
     echo "PACKAGE_SHA256  $package" | sha256sum --check --quiet
     chmod 0644 "$package"
-    # confold keeps the configuration above. The package makes the agent's user own the key, and starts the service.
-    DEBIAN_FRONTEND=noninteractive apt-get install --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$package"
+    # The package keeps the configuration above, makes the agent's user own the key, and starts the service.
+    DEBIAN_FRONTEND=noninteractive apt-get install --yes -o DPkg::Lock::Timeout=300 "$package"
     rm "$package"

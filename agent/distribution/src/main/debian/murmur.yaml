@@ -8,7 +8,7 @@ agent:
 
 security:
   keyFile: /etc/murmur/swarm.key   # the same on all machines of a swarm
-  seals: batch   # much higher write throughput; use single while the swarm has 0.1 agents
+  envelopeMin: 2   # enables shared seals, for more writes a second; use 1 to join a swarm that has agents of release 0.1
 
 store:
   dataDir: /var/lib/murmur

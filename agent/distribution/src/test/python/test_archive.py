@@ -1,6 +1,7 @@
 """The archive with every optional part enabled, to catch classes or modules missing from its jar and runtime."""
 
 import json
+import os
 import re
 import subprocess
 import threading
@@ -90,6 +91,13 @@ logger_provider:
 """
 
 
+def jars_and_caches(pid: int) -> set[str]:
+    """Returns the names of the installation's jars and caches that a process has open or mapped."""
+    process = Path(f"/proc/{pid}")
+    files = (process / "maps").read_text() + "".join(f"{os.path.realpath(fd)}\n" for fd in (process / "fd").iterdir())
+    return set(re.findall(r"/murmur/lib/(\w+\.(?:jar|aot))\n", files))
+
+
 class OtlpReceiver(BaseHTTPRequestHandler):
     """Records the paths that received an export."""
 
@@ -132,7 +140,7 @@ class ArchiveTest(WorkspaceTest):
         ada, ben = write(Path("ada.yaml"), COMMON + ADA_SETTINGS), write(Path("ben.yaml"), COMMON + BEN_SETTINGS)
         passport = {"MURMUR_SECURITY_PASSPORT": "ada/ada.passport", "MURMUR_SECURITY_SEALS": "batch"}
         cls.ada = cls.start("ada", cls.launcher, "agent", "--config", ada, env=passport)
-        cls.start("ben", cls.launcher, "agent", "--config", ben)
+        cls.start("ben", cls.launcher, "agent", "--config", ben, env={"MURMUR_SECURITY_SEALS": "single"})
         for api in ADA, BEN:
             cls.await_ready(api)
         until(lambda: cls.murmur("ledger", "status"))
@@ -263,6 +271,29 @@ class ArchiveTest(WorkspaceTest):
         self.murmur("ledger", "erase")
         run("grep", "--recursive", "--files-with-matches", "a secret written by mistake", "ada", "ben", code=1)
 
+    def test_only_an_agent_with_a_ledger_opens_its_jar_and_cache(self) -> None:
+        options = ["--bind", "127.0.0.1:0", "--api", "127.0.0.1:18967"]
+        plain = self.start("plain", self.launcher, "agent", *options, env={"MURMUR_SECURITY_KEYS": swarm_key()})
+        self.addCleanup(stop, plain)
+        until(lambda: run(self.launcher, "put", "key", "value", "--api", "127.0.0.1:18967"))
+        self.assertIn("ledger.bind", run(self.launcher, "ledger", "get", "key", "--api", "127.0.0.1:18967", code=1))
+        self.assertEqual({"murmur.jar", "agent.aot"}, jars_and_caches(plain.pid))
+        self.assertEqual({"murmur.jar", "ledger.jar", "ledger.aot"}, jars_and_caches(self.ada.pid))
+
+    def test_a_ledger_is_configured_through_a_pipe(self) -> None:
+        settings = '{store: {dataDir: piped}, ledger: {bind: "127.0.0.1:18968", machines: [absent.jar]}}'
+        message = run(self.launcher, "agent", "--check-config", "--config", "/dev/stdin", stdin=settings, code=2)
+        self.assertIn("absent.jar", message)
+
+    def test_a_missing_jar_of_the_ledger_is_reported_in_one_line(self) -> None:
+        run("cp", "--archive", "--link", "murmur", "partial")
+        Path("partial/lib/ledger.jar").unlink()
+        ledger = {"MURMUR_LEDGER_BIND": "127.0.0.1:18968", "MURMUR_SECURITY_KEYS": swarm_key()}
+        for words in ["agent", "--data-dir", "unused"], ["dev"], ["demo", "exchange"]:
+            message = run("partial/bin/murmur", *words, env=ledger, code=2)
+            self.assertRegex(message, r"\Amurmur: the ledger needs lib/ledger.jar.*\Z")
+        run("partial/bin/murmur", "agent", "--check-config")
+
     def test_a_lock_runs_its_command_in_a_process_group_of_its_own(self) -> None:
         script = 'echo $$ $(cut -d " " -f 5 /proc/$$/stat) "$0"; exit 7'
         process, group, word = self.murmur("lock", "büro", "--", "sh", "-c", script, "münchen", code=7).split()
@@ -284,7 +315,7 @@ class ArchiveTest(WorkspaceTest):
 
         def loaded_after_more_writes() -> bool:
             for _ in range(8):
-                self.https(f"{BEN}/v1/entries?copies=2", "POST", batch)
+                self.assertEqual(200, self.https(f"{BEN}/v1/entries", "POST", batch)[0])
             return "libamazonCorrettoCryptoProvider" in Path(f"/proc/{self.ada.pid}/maps").read_text()
 
         until(loaded_after_more_writes)

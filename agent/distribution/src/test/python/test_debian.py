@@ -95,6 +95,28 @@ class ChangedRootTest(WorkspaceTest):
         self.inside("/var/lib/dpkg/info/murmur.postinst", "configure", "0.1")
         self.assertIn("masked", self.inside("systemctl", "is-enabled", "murmur", code=1))
 
+    def test_only_a_first_installation_writes_the_configuration(self) -> None:
+        config = self.root / "etc/murmur/murmur.yaml"
+        self.install()
+        self.assertEqual(2, yaml.safe_load(config.read_text())["security"]["envelopeMin"])
+        self.inside("dpkg", "--purge", "murmur")
+
+        # Release 0.2 shipped the file as a conffile.
+        earlier = "security: {keyFile: /etc/murmur/swarm.key}\n"
+        control = "Package: murmur\nVersion: 0.2.0\nArchitecture: all\nMaintainer: nobody\nDescription: earlier\n"
+        for path, text in {
+            "DEBIAN/control": control,
+            "DEBIAN/conffiles": "/etc/murmur/murmur.yaml\n",
+            "etc/murmur/murmur.yaml": earlier,
+        }.items():
+            file = self.root / "earlier" / path
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(text)
+        self.inside("dpkg-deb", "--nocheck", "--build", "/earlier", "/earlier.deb")
+        self.inside("dpkg", "--force-unsafe-io", "--install", "/earlier.deb")
+        self.install()
+        self.assertEqual(earlier, config.read_text())
+
     def boot(self, key: str, checksum: str, code: int = 0) -> None:
         """Applies the cloud-init file, without cloud-init."""
         text = USER_DATA.read_text()

@@ -49,6 +49,19 @@ class ImageTest(WorkspaceTest):
         self.assertIn("zürich", container.murmur("members", "--json"))
         self.assertEqual(0, stop(agent))
 
+    def test_an_agent_with_a_ledger_continues_with_its_cache_and_stops_with_0(self) -> None:
+        ledger = {
+            "MURMUR_LEDGER_BIND": "127.0.0.1:7948",
+            "MURMUR_LEDGER_FOUNDERS": "zoë",
+            "MURMUR_LEDGER_REPLICAS": "1",
+        }
+        container = self.container(**ledger)
+        agent = self.start("ledger", *container.entry_point(["agent", "--name", "zoë"]), env=container.env)
+        self.addCleanup(stop, agent)
+        until(lambda: container.murmur("ledger", "put", "colour", "red"))
+        self.assertIn("/lib/ledger.aot", Path(f"/proc/{agent.pid}/maps").read_text())
+        self.assertEqual(0, stop(agent))
+
     def test_the_heap_is_a_quarter_of_a_small_memory_unless_an_option_sets_it(self) -> None:
         container = self.container()
         for options, mebibytes in ("-XX:MaxRAM=256m", 64), ("-XX:MaxRAM=1g", 256), ("-XX:MaxRAM=1g -Xmx512m", 512):

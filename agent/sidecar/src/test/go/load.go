@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"io"
 	"log"
@@ -14,14 +13,10 @@ import (
 
 var value = bytes.Repeat([]byte("v"), 100)
 
-// A dialect builds the request that writes a key. etcd has two, because its JSON gateway adds overhead.
+// A dialect builds the request that writes a key.
 var dialects = map[string]func(base, key string) *http.Request{
 	"murmur": func(base, key string) *http.Request {
 		return must(http.NewRequest("PUT", base+"/v1/ledger/"+key, bytes.NewReader(value)))
-	},
-	"etcd-json": func(base, key string) *http.Request {
-		body := must(json.Marshal(map[string][]byte{"key": []byte(key), "value": value}))
-		return must(http.NewRequest("POST", base+"/v3/kv/put", bytes.NewReader(body)))
 	},
 	"etcd-grpc": func(base, key string) *http.Request {
 		// A PutRequest with its fields 1 and 2, in one frame. Every length fits one byte.

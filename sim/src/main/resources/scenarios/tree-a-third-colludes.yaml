@@ -3,7 +3,6 @@ summary: >
   entry, and accuses the same member. No entry is lost, no honest agent is declared dead, and no group is divided.
 agents: 297
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 350

@@ -3,7 +3,6 @@ summary: >
   jobs that they drop. An honest agent's update still reaches all honest agents, unchanged, within 20 rounds.
 agents: 1000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: lockstep
 roundsMax: 100

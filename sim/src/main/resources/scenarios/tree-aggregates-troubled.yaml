@@ -2,7 +2,6 @@
 # is called whole lacks a live agent, and the published results are exact again within 30 s.
 agents: 600
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 180

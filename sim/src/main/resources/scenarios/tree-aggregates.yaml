@@ -2,7 +2,6 @@
 # the exact result within 20 s. Another gathers it with a proof. The limits also hold for a million agents.
 agents: 3000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 101

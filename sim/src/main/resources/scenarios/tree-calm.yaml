@@ -4,8 +4,8 @@ agents: 1000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 20
-workload: {from: 10, perRound: 1}
+roundsMax: 10
+workload: {from: 0, perRound: 1}
 expectations:
   heldWithinRounds: 6
   noLiveDeclaredDead: true

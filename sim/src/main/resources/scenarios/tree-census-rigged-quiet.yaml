@@ -4,7 +4,6 @@ summary: >
   with an old root. The certificate needs every honest ballot, and the asker has it within 5 minutes.
 agents: 1000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 1500

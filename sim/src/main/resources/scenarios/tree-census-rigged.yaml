@@ -3,7 +3,6 @@ summary: >
   every honest ballot, and the asker has it within 5 minutes.
 agents: 1000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 1500

@@ -3,7 +3,6 @@ summary: >
   numbers of the counted, needed and missing ballots.
 agents: 1000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 250

@@ -2,7 +2,6 @@ summary: >
   Every agent votes in a census. The asker has a certificate within 10 s of the last ballot.
 agents: 1000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 150

@@ -2,7 +2,6 @@
 # the median agent's entries, heap and traffic do not grow with the swarm.
 agents: 2000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 roundsMax: 15
 facts: {tags: 2, services: 1000}

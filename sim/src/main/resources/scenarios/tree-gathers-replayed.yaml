@@ -3,7 +3,6 @@ summary: >
   Every answer is still exact.
 agents: 500
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 60

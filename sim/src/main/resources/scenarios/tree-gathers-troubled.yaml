@@ -2,7 +2,6 @@
 # others. An answer that is called whole may list an agent that has just died, but never lacks a live one.
 agents: 3000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 14

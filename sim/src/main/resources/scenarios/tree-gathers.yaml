@@ -2,7 +2,6 @@
 # Every answer is exact. The limits on datagrams are 30,000 and 2,500,000 for a million agents.
 agents: 10000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 30

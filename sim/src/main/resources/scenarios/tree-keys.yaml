@@ -2,7 +2,6 @@
 # while three of them crash. Each tally is exact before the next step.
 agents: 300
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 roundsMax: 80
 facts: {keys: true}

@@ -4,12 +4,12 @@ agents: 1000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 40
+roundsMax: 30
 network:
   loss: 0.05
-workload: {from: 10, perRound: 1}
+workload: {from: 0, perRound: 1}
 faults:
-  - {kind: crash, from: 10, to: 15, share: 0.01}
-  - {kind: crash, from: 10, to: 15, share: 0.1, of: leaders}
+  - {kind: crash, from: 0, to: 5, share: 0.01}
+  - {kind: crash, from: 0, to: 5, share: 0.1, of: leaders}
 expectations:
   heldWithinRounds: 12

@@ -3,7 +3,6 @@ summary: >
   acknowledge. Every write still reaches all honest agents within 20 rounds.
 agents: 1000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: lockstep
 roundsMax: 100

@@ -3,7 +3,6 @@
 # is usually gone within 5 s; the limit allows for one that no random probe hits for several seconds.
 agents: 5000
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 60

@@ -4,9 +4,9 @@ agents: 1000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 30
+roundsMax: 20
 network:
   loss: 0.05
-workload: {from: 10, perRound: 1}
+workload: {from: 0, perRound: 1}
 expectations:
   heldWithinRounds: 10

@@ -2,7 +2,6 @@
 # whole round, each update reaches all agents within 3 s. No agent exceeds its send limit, and none is declared dead.
 agents: 500
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: lockstep
 roundsMax: 40

@@ -3,7 +3,6 @@ summary: >
   is lost, no group is divided or loses its leader, and every write reaches all honest agents within 4 s.
 agents: 300
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 timing: network
 roundsMax: 250

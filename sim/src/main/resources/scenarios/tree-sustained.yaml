@@ -4,10 +4,10 @@ agents: 1000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 60
+roundsMax: 50
 network:
   loss: 0.05
-workload: {from: 10, to: 29, perRound: 4}
+workload: {from: 0, to: 19, perRound: 4}
 expectations:
   heldWithinRounds: 10
   noWriteLost: true

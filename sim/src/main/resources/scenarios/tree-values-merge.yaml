@@ -3,7 +3,6 @@ summary: >
   All agents end with the exact values, and each counter with one entry.
 agents: 300
 topology: hierarchical
-bootstrap: elected
 fanout: 0
 roundsMax: 2000
 settings:

@@ -4,11 +4,11 @@ agents: 10000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 60
+roundsMax: 50
 network:
   loss: 0.05
-workload: {from: 10, perRound: 1}
+workload: {from: 0, perRound: 1}
 faults:
-  - {kind: cut, from: 10, to: 30}
+  - {kind: cut, from: 0, to: 20}
 expectations:
   convergedWithinRounds: 10

@@ -20,6 +20,9 @@ public final class TimerKinds {
     /** Requests offered entries that have not arrived. */
     public static final int OFFERS = Timer.EXTENSION + 21;
 
+    /** Maintenance ahead of the tick, while groups split. */
+    public static final int EXPEDITED = Timer.EXTENSION + 23;
+
     /** The retries and deadlines of gathers. */
     public static final int GATHER = Timer.EXTENSION + 22;
     /** The refresh of the service index. */

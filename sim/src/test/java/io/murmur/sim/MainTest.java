@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,20 @@ class MainTest {
         assertEquals(0, run("--scenario", file, "--runs", "2"), out::toString);
 
         assertFalse(out.toString().matches("(?s).*(never|reached all).*"), out::toString);
+    }
+
+    @Test
+    void theHeapIsMeasuredOnlyOnRequest(@TempDir Path directory) {
+        assertFalse(printsHeap());
+        assertTrue(printsHeap("--heap"));
+        assertTrue(printsHeap("--json", directory.resolve("out.json").toString()));
+    }
+
+    private boolean printsHeap(String... options) {
+        out.getBuffer().setLength(0);
+        Stream<String> arguments = Stream.concat(Stream.of("--agents", "10000"), Stream.of(options));
+        assertEquals(0, run(arguments.toArray(String[]::new)), out::toString);
+        return out.toString().contains("heap bytes per agent");
     }
 
     @Test
@@ -198,6 +213,7 @@ class MainTest {
                 "--behaviour honest",
                 "--model rumor --liars 0.1",
                 "--model rumor --pair-keys",
+                "--model rumor --heap",
                 "--agents 10 --sweep pair-keys=maybe",
                 "--agents 10 --sweep liars=2",
                 "--chaos 0",

@@ -152,8 +152,8 @@ class ReportScenarioTest {
 
     @Test
     void aTreeHasItsGroupsAndElections() throws IOException {
-        JsonNode details =
-                data(report(0, "--agents", "250", "--topology", "hierarchical")).get("details");
+        JsonNode details = data(report(0, "--agents", "250", "--topology", "hierarchical", "--bootstrap", "known"))
+                .get("details");
         int agents = 0;
         int groups = 0;
         for (JsonNode group : details.get("groups")) {

@@ -91,7 +91,7 @@ class ResultFieldsScenarioTest {
         collect("", result("--agents", "20", "--runs", "2", "--tracing", "all"), written);
 
         // objects that the manual documents field by field
-        written.removeAll(Set.of("rounds", "updates", "tracing", "tracing.spans", "tracing.metrics", "runs"));
+        written.removeAll(Set.of("rounds", "millis", "updates", "tracing", "tracing.spans", "tracing.metrics", "runs"));
         Set<String> documented = documented();
         documented.remove("interruptedAfterRuns"); // there was no interrupt
         assertEquals(documented, written);

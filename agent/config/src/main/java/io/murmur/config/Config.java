@@ -61,7 +61,7 @@ public record Config(
             MembershipConfig.DEFAULT,
             TreeConfig.DEFAULT,
             LimitConfig.DEFAULT,
-            new Caches(65_536, 4_096, 4_096, 1_024),
+            new Caches(8_192, 4_096, 4_096, 1_024),
             new Api(
                     true,
                     new HostPort("127.0.0.1", 7947),
@@ -228,9 +228,14 @@ public record Config(
             return !(joinToken + joinTokenFile + delegation).isEmpty();
         }
 
+        /** Returns whether entries share signatures. By default they do if no agent of release 0.1 can be a member. */
+        public boolean sharesSeals() {
+            return seals == Seals.AUTO ? envelopeMin >= 2 : seals == Seals.BATCH;
+        }
+
         /** Creates a section that is compatible with every release. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "", Admission.KEY, "", "", "", "");
+            this(keys, keyFile, signatures, Seals.AUTO, sendersMax, 1, "", "", Admission.KEY, "", "", "", "");
         }
 
         /** Omits the keys and the join token, which must not appear in a log. */
@@ -256,6 +261,8 @@ public record Config(
 
     /** How many entries a signature covers. */
     public enum Seals {
+        /** {@link #BATCH} if {@code envelopeMin} is 2 or more, otherwise {@link #SINGLE}. */
+        AUTO,
         /** One entry. Every release accepts this. */
         SINGLE,
         /** All entries written since the agent last sent any. Release 0.1 rejects such entries. */

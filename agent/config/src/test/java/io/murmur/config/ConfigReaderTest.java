@@ -1,6 +1,7 @@
 package io.murmur.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -275,6 +276,21 @@ class ConfigReaderTest {
         assertEquals(2, config.agent().join().size());
         assertTrue(config.hierarchical());
         assertEquals(ConfigReader.template(), ConfigTemplate.with(Map.of()));
+    }
+
+    @Test
+    void sealsAreSharedByDefaultOnlyWhereTheFirstReleaseCannotJoin() throws ConfigException {
+        assertFalse(read(ConfigReader.template()).security().sharesSeals());
+        assertTrue(read("security: {envelopeMin: 2}").security().sharesSeals());
+        assertTrue(read(ConfigTemplate.with(Map.of("security.envelopeMin", "3")))
+                .security()
+                .sharesSeals());
+    }
+
+    @Test
+    void anExplicitChoiceOfSealsOverridesTheEnvelope() throws ConfigException {
+        assertFalse(read("security: {envelopeMin: 3, seals: single}").security().sharesSeals());
+        assertTrue(read("security: {envelopeMin: 1, seals: batch}").security().sharesSeals());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.murmur.sidecar;
 
 import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.log.LastingLog;
 
 /** The entry point of {@code murmur}. */
@@ -13,6 +14,7 @@ public final class Main {
         if (Boolean.getBoolean("murmur.image") && System.getenv("MURMUR_JAVA_OPTS") != null) {
             System.err.println("murmur: MURMUR_JAVA_OPTS has no effect in this image; set JDK_JAVA_OPTIONS instead");
         }
+        LedgerJar.startedWith(arguments);
         System.exit(Murmur.run(arguments));
     }
 }

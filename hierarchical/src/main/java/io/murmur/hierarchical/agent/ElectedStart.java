@@ -42,17 +42,16 @@ public record ElectedStart(ElectedTerm term, List<Child> children) {
         membership.assume(term);
         if (membership.leads()) {
             recordReports(local, tree.summaries().reports(level));
+        } else {
+            tree.legacy().assumeNewLeader(membership);
         }
     }
 
     private void recordReports(AgentContext local, MemberReports reports) {
         long root = local.root(Scope.SWARM).prefix();
-        Summary last = Summary.NONE;
         for (Child child : children) {
-            if (last.live() != child.live || last.groups() != child.groups) { // equal reports share one summary
-                last = new Summary(child.live, child.groups, 0, root, child.live, 0, local.nowMillis(), false);
-            }
-            reports.report(child.id, last, local.nowNanos());
+            Summary summary = new Summary(child.live, child.groups, 0, root, child.live, 0, local.nowMillis(), false);
+            reports.report(child.id, summary, local.nowNanos());
         }
     }
 }

@@ -12,7 +12,6 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +87,8 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
     }
 
     @Override
-    public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        voting.receive(body, datagram.sender(), reply);
+    public void receive(int index, DatagramReader datagram, Reply reply) {
+        voting.receive(datagram.body(index), datagram.sender(), reply);
     }
 
     @Override

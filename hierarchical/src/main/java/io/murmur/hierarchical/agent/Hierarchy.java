@@ -16,7 +16,6 @@ import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.index.ServiceIndex;
-import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.merging.MergingExtension;
@@ -33,9 +32,9 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
@@ -46,14 +45,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
 public final class Hierarchy extends MergingExtension implements LegacyAware, Decider {
-    private final HierarchySettings settings;
     private final LocalGroups groups;
-    private final GroupMoves moves;
     private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
-    private final FactIndex facts;
-    private final FactKeeper keeper;
-    private final VotingProtocols voting;
+
+    /** Null until the facts are read. */
+    private @Nullable FactIndex facts;
+
+    /** Null while the agent has seen no fact, and has joined no group. */
+    private @Nullable FactKeeper keeper;
+
+    /** Null unless the agent takes part in decisions or censuses. */
+    private @Nullable VotingProtocols voting;
 
     /** Null while no gather or lookup involves this agent. */
     private @Nullable SwarmQueries queries;
@@ -93,13 +96,9 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             ValueInterner interner,
             @Nullable Decisions decisions) {
         super(local);
-        this.voting = new VotingProtocols(local, decisions);
-        this.settings = settings;
+        this.voting = decisions == null ? null : new VotingProtocols(local, decisions);
         this.groups = new LocalGroups(local, settings, store, interner, tree);
-        this.facts = new FactIndex(interner);
-        this.keeper = new FactKeeper(local, groups);
-        this.moves = new GroupMoves(local, settings, groups);
-        this.treeProtocol = new TreeProtocol(local, settings, groups, moves);
+        this.treeProtocol = new TreeProtocol(local, settings, groups);
         this.dissemination = new TreeDissemination(local, settings.spread(), settings.intervalNanos(), groups);
     }
 
@@ -119,7 +118,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
      */
     public int count(long nowNanos) {
         local.now(nowNanos);
-        return treeProtocol.counting().start();
+        return treeProtocol.changes().counting().start();
     }
 
     /** Starts a gather. Its result is emitted as {@code GatherEvent.Completed}, possibly before this call returns. */
@@ -138,20 +137,34 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     private SwarmQueries queries() {
         if (queries == null) {
-            queries = new SwarmQueries(local, settings, groups, facts, treeProtocol);
+            queries = new SwarmQueries(local, groups.settings(), groups, factIndex(), treeProtocol);
         }
         return queries;
     }
 
     /** Returns the tags, services, load and keys in this agent's state. */
     public Facts facts() {
-        return facts.current(local.state());
+        return factIndex().current(local.state());
+    }
+
+    private FactIndex factIndex() {
+        if (facts == null) {
+            facts = new FactIndex(groups);
+        }
+        return facts;
+    }
+
+    private FactKeeper keeper() {
+        if (keeper == null) {
+            keeper = new FactKeeper(local, groups);
+        }
+        return keeper;
     }
 
     /** Forgets a lost group throughout the swarm. Returns false if this agent does not know it as lost. */
     public boolean forgetGroup(long nowNanos, long group) {
         local.now(nowNanos);
-        return treeProtocol.top().forget(group);
+        return treeProtocol.changes().top().forget(group);
     }
 
     /** Returns the groups and units in which the agent holds the leader lease at {@code nowNanos}. */
@@ -161,7 +174,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     /** Lets the agent share its swarm with flat agents that have these settings. Must precede the start. */
     public Hierarchy bridging(Settings flat) {
-        bridge = new FlatBridge(local, flat, settings.formation(), groups, moves);
+        bridge = new FlatBridge(local, flat, groups.settings().formation(), groups, treeProtocol.moves());
         return this;
     }
 
@@ -193,7 +206,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     @Override
     public Values links() {
         if (values == null) {
-            values = new Values(local, groups, settings.intervalNanos());
+            values = new Values(local, groups, groups.settings().intervalNanos());
         }
         return values;
     }
@@ -205,12 +218,20 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     @Override
     public VotingProtocols voting() {
+        if (voting == null) {
+            voting = new VotingProtocols(local, null);
+        }
         return voting;
     }
 
     @Override
+    public @Nullable Decisions decisions() {
+        return voting == null ? null : voting.decisions();
+    }
+
+    @Override
     public void seeds(SeedList seeds) {
-        moves.seeds(seeds);
+        treeProtocol.seeds(seeds);
     }
 
     /**
@@ -233,19 +254,23 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     @Override
     public void start() {
         local.state().forEach(Scope.SWARM, this::onPossiblePart);
-        voting.start();
+        if (voting != null) {
+            voting.start();
+        }
         treeProtocol.legacy().start();
         bridged(FlatBridge::start);
         Descriptor group = tree().unit(0);
         if (group == null) {
-            startup = new Startup(local, settings, groups, moves);
+            startup = new Startup(local, groups.settings(), groups, treeProtocol.moves());
             startup.start();
         } else if (groups.at(0) == null) {
             groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
         }
-        keeper.start();
-        scheduleTick(
-                (long) (local.random().nextDouble() * settings.formation().reportNanos())); // stagger the agents' ticks
+        if (FactKeeper.isNeeded(local)) {
+            keeper().start();
+        }
+        scheduleTick((long) (local.random().nextDouble()
+                * groups.settings().formation().reportNanos())); // stagger the agents' ticks
     }
 
     @Override
@@ -256,13 +281,13 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     @Override
     public boolean entersGroup(long group) {
         groups.join(group, Configuration.NONE);
-        keeper.onJoined();
+        keeper().onJoined();
         return true;
     }
 
     @Override
-    public boolean intercepts(DatagramReader datagram, Address from) {
-        return bridge != null && bridge.receive(datagram, from);
+    public boolean intercepts(DatagramReader datagram, Endpoint from) {
+        return bridge != null && bridge.receive(datagram, from.address());
     }
 
     @Override
@@ -277,33 +302,28 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     }
 
     @Override
-    public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        if (body.first() != Family.GATHER
-                && body.first() != Family.INDEX
-                && body.first() != Family.CENSUS
-                && body.first() != Family.VALUES) { // requesters would evict the addresses of unit members
-            groups.addresses().put(datagram.sender(), reply.to());
+    public void receive(int index, DatagramReader datagram, Reply reply) {
+        int family = datagram.family(index);
+        long from = datagram.sender();
+        if (groups.isInUnit() && datagram.group() != local.group() && !Family.isFromAnyAgent(family)) {
+            groups.addresses().put(from, reply.to()); // other senders would evict the addresses of unit members
         }
-        switch (body.first()) {
-            case Family.ELECTION -> inbox().onElectionMessage(body, datagram.sender());
-            case Family.GATHER, Family.INDEX -> queries().receive(body, datagram.sender(), reply);
-            case Family.VALUES -> links().receive(body, datagram.sender(), reply);
-            case Family.SPREAD -> dissemination.receive(body, datagram, reply);
-            case Family.TREE -> inbox().onTreeMessage(body, datagram, reply);
-            case Family.LEGACY -> {
-                if (!treeProtocol.legacy().receive(body, datagram, reply)) {
-                    inbox().reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
-                }
-            }
-            case Family.TOP -> treeProtocol.onTopMessage(body, datagram, reply);
+        switch (family) {
+            case Family.ELECTION -> inbox().onElectionMessage(index, datagram);
+            case Family.GATHER, Family.INDEX -> queries().receive(datagram.body(index), from, reply);
+            case Family.VALUES -> links().receive(datagram.body(index), from, reply);
+            case Family.SPREAD -> dissemination.receive(datagram.body(index), datagram, reply);
+            case Family.TREE -> inbox().onTreeMessage(index, datagram, reply);
+            case Family.LEGACY -> inbox().onHello(index, datagram, reply);
+            case Family.TOP -> treeProtocol.changes().onTopMessage(datagram.body(index), datagram, reply);
             case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
-                voting.receive(body, datagram.sender(), reply);
-            default -> inbox().reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
+                voting().receive(datagram.body(index), from, reply);
+            default -> inbox().reject(from, TreeEvent.Reason.MALFORMED);
         }
     }
 
     private TreeInbox inbox() {
-        return new TreeInbox(local, groups, moves, treeProtocol, startup);
+        return new TreeInbox(local, groups, treeProtocol, startup);
     }
 
     @Override
@@ -315,7 +335,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     public boolean requestsJoin(Address seed) {
         boolean seeks = local.group() == 0;
         if (seeks) {
-            moves.finder().seek(seed);
+            treeProtocol.moves().finder().seek(seed);
             bridged(flat -> flat.probe(seed));
         }
         return seeks;
@@ -337,39 +357,48 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             case TimerKinds.GATHER, TimerKinds.INDEX -> queries().fire(kind);
             case TimerKinds.VALUES -> links().fire(Timer.turn(token), queries().gather());
             case TimerKinds.MERGING, TimerKinds.COUNTERS -> merging().fire(token);
-            case TimerKinds.ORDERS -> treeProtocol.flushOrders();
-            case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
+            case TimerKinds.EXPEDITED -> treeProtocol.onExpedited();
+            case TimerKinds.ORDERS -> treeProtocol.changes().orders().flush();
+            case TimerKinds.COUNT -> treeProtocol.changes().counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
-            case TimerKinds.DECISIONS, TimerKinds.AGREEMENT, TimerKinds.CENSUS -> voting.fire(token);
-            case TimerKinds.FAREWELL -> treeProtocol.top().sayFarewell();
+            case TimerKinds.DECISIONS, TimerKinds.AGREEMENT, TimerKinds.CENSUS -> voting().fire(token);
+            case TimerKinds.FAREWELL -> treeProtocol.changes().top().sayFarewell();
             default -> groups.fire(kind - TimerKinds.ELECTION, Timer.turn(token));
         }
     }
 
     @Override
     public boolean accepts(Entry entry) {
-        return !keeper.isForeign(entry) || hasLegacyMembers();
+        return !FactKeeper.isForeign(local, entry) || hasLegacyMembers();
     }
 
     @Override
     public void onEntryWritten(Entry entry) {
-        keeper.onWritten(entry);
+        if (FactKeeper.isFact(entry)) {
+            keeper().onWritten(entry);
+        }
     }
 
     @Override
     public void onEntryApplied(Entry entry) {
         onPossiblePart(entry);
-        keeper.onApplied(entry);
+        if (FactKeeper.isFact(entry)) {
+            keeper().onApplied(entry);
+        }
         treeProtocol.legacy().onEntryApplied(entry);
         if (bridge != null) {
             bridge.onEntryApplied(entry);
         }
-        voting.onEntry(entry);
+        if (voting != null) {
+            voting.onEntry(entry);
+        }
     }
 
     @Override
     public void dropped(Entry entry) {
-        voting.onDropped(entry);
+        if (voting != null) {
+            voting.onDropped(entry);
+        }
     }
 
     @Override
@@ -378,8 +407,12 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             new KnownTerm(local, groups).observeElection(); // before any view can show that term
         }
         bridged(FlatBridge::settle);
-        queries = queries != null && queries.settle() ? queries : null;
-        voting.settle();
+        if (queries != null && !queries.settle()) {
+            queries = null;
+        }
+        if (voting != null) {
+            voting.settle();
+        }
     }
 
     /** Runs once per report interval. */
@@ -399,9 +432,12 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             queries().tick(leadsSwarm);
         }
         treeProtocol.legacy().tick();
-        keeper.tick(hasLegacyMembers());
+        if (keeper != null) {
+            keeper.tick(hasLegacyMembers());
+        }
+        dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());
-        scheduleTick(local.random().jittered(settings.formation().reportNanos()));
+        scheduleTick(local.random().jittered(groups.settings().formation().reportNanos()));
     }
 
     private void scheduleTick(long delayNanos) {
@@ -429,12 +465,12 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             }
         }
         groups.heldSeats().forEach(seat -> seat.election().leave(local.nowNanos()));
-        treeProtocol.top().sayFarewell();
+        treeProtocol.changes().top().sayFarewell();
     }
 
     /** Returns whether the units above have removed this agent from their configurations. */
     @Override
     public boolean mayStop() {
-        return treeProtocol.top().mayStop();
+        return treeProtocol.changes().top().mayStop();
     }
 }

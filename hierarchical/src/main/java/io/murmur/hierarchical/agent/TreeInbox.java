@@ -3,16 +3,15 @@ package io.murmur.hierarchical.agent;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.wire.DecodeResult;
 import io.murmur.hierarchical.wire.ElectionReader;
+import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,14 @@ import org.jspecify.annotations.Nullable;
 record TreeInbox(
         AgentContext local,
         LocalGroups groups,
-        GroupMoves moves,
         TreeProtocol treeProtocol,
         @Nullable Startup startup) {
-    void onElectionMessage(Bytes body, long from) {
-        byte[] bytes = body.toArray();
-        switch (ElectionReader.read(bytes, 0, bytes.length)) {
+    void onElectionMessage(int index, DatagramReader datagram) {
+        long from = datagram.sender();
+        LocalGroup own = groups.at(0);
+        Ids deputies = own == null ? Ids.NONE : own.election().deputies();
+        switch (ElectionReader.read(
+                datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index), deputies)) {
             case DecodeResult.Read(var message) -> {
                 if (!groups.receive(from, message)) {
                     reject(from, TreeEvent.Reason.FOREIGN_GROUP);
@@ -39,11 +40,8 @@ record TreeInbox(
         }
     }
 
-    void onTreeMessage(Bytes body, DatagramReader datagram, Reply reply) {
-        TreeMessage message = TreeCodec.read(body);
-        if (message instanceof TreeMessage.Order order) {
-            message = order.signed(TreeCodec.signatureBefore(body, datagram));
-        }
+    void onTreeMessage(int index, DatagramReader datagram, Reply reply) {
+        TreeMessage message = TreeCodec.read(datagram, index);
         if (message == null) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {
@@ -56,12 +54,18 @@ record TreeInbox(
         }
     }
 
+    void onHello(int index, DatagramReader datagram, Reply reply) {
+        if (!treeProtocol.legacy().receive(index, datagram, reply)) {
+            reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
+        }
+    }
+
     /** Handles the response to a {@link TreeMessage.Seek} while the agent has no group. */
     private void onReferral(TreeMessage.Referral referral, long from, Reply reply) {
         if (startup != null) {
             startup.onReferral();
         }
-        if (!moves.finder().onReferral(referral, from, reply.to())) {
+        if (!treeProtocol.moves().finder().onReferral(referral, from, reply.to())) {
             reject(from, TreeEvent.Reason.UNASKED);
         }
     }
@@ -75,7 +79,7 @@ record TreeInbox(
         return hidesGroupFrom(datagram)
                 || yieldsTo(datagram.group())
                 || (datagram.group() != local.group()
-                        && moves.finder().referIfFull(join.self().zone(), reply));
+                        && treeProtocol.moves().finder().referIfFull(join.self().zone(), reply));
     }
 
     /**

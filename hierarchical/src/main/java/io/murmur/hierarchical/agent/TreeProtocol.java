@@ -1,7 +1,6 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.GroupPolls;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
@@ -12,11 +11,6 @@ import io.murmur.hierarchical.legacy.LegacyDetector;
 import io.murmur.hierarchical.report.DirectorySync;
 import io.murmur.hierarchical.report.Reports;
 import io.murmur.hierarchical.report.Summaries;
-import io.murmur.hierarchical.report.SwarmCount;
-import io.murmur.hierarchical.reshape.LeaderDuties;
-import io.murmur.hierarchical.reshape.ReshapeOrders;
-import io.murmur.hierarchical.reshape.SenderChecks;
-import io.murmur.hierarchical.reshape.TreeMerge;
 import io.murmur.hierarchical.spread.LongLinkSchedule;
 import io.murmur.hierarchical.top.SeedHints;
 import io.murmur.hierarchical.top.TopProtocol;
@@ -24,47 +18,32 @@ import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dispatches tree messages and ticks to the components that maintain the tree. Components that few agents need are
- * created lazily.
- */
+/** Dispatches tree messages and ticks: to the reports that every agent sends, and to the changes that few take part in. */
 final class TreeProtocol {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
-    private final SenderChecks checks;
-    private final GroupMoves moves;
-    private final DirectorySync sync;
-    private final Summaries summaries;
     private final Reports reports;
-    /** Null until this agent leads a group or receives an order. */
-    private @Nullable ReshapeOrders orders;
-    /** Null until this agent leads a separate tree or receives a discovery message. */
-    private @Nullable TreeMerge merge;
 
-    /** Null until this agent sends or receives a count request. */
-    private @Nullable SwarmCount counting;
-    /** Null until this agent leads a group. */
-    private @Nullable LeaderDuties duties;
+    /** Null until the agent starts. */
+    private @Nullable SeedList seeds;
 
-    /** Null until this agent leads a group, holds a seat, or learns of a lost group. */
-    private @Nullable TopProtocol top;
+    /** Null while this agent has only followed the leaders of one group. */
+    private @Nullable TreeChanges changes;
 
-    TreeProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
+    TreeProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
-        this.checks = new SenderChecks(local, groups);
-        this.moves = moves;
-        this.sync = new DirectorySync(local, groups, settings);
-        this.summaries = new Summaries(local, groups, settings);
-        this.reports = new Reports(local, settings, groups, sync, summaries);
+        this.reports = new Reports(local, groups);
     }
 
     /**
@@ -77,33 +56,44 @@ final class TreeProtocol {
         }
         new KnownTerm(local, groups).observeElection();
         maintain(streaming);
-        if (top != null || duties != null || TopProtocol.isNeeded(groups, reports.reach())) {
-            top().tick(reports.reach());
+        if ((changes != null && changes.concernsTop()) || TopProtocol.isNeeded(groups, reports.reach())) {
+            changes().top().tick(reports.reach());
         }
     }
 
     private void maintain(boolean streaming) {
-        if (orders != null) {
-            orders.tick();
+        if (changes != null || GroupMoves.isNeeded(local, settings, groups)) {
+            changes().tick();
         }
-        moves.tick();
         if (groups.top(settings.formation().orphanNanos()) != null) {
-            merge().tick(moves.seeds());
+            changes().merge().tick(seeds());
         } else {
-            SeedHints.tick(local, groups.tree(), reports.reach(), moves.seeds(), settings.formation());
+            SeedHints.tick(local, groups.tree(), reports.reach(), seeds(), settings.formation());
         }
         groups.updateMembers();
-        summaries.tick();
+        reports.tick();
         if (reports.reach() >= 0) {
             new LongLinkSchedule(local, groups.tree()).tick(settings.formation().reportNanos(), streaming);
         }
+        leadAndReport();
+    }
+
+    /** Handles the timer of {@link LocalGroups#expedite}. */
+    void onExpedited() {
+        groups.onExpedited();
+        if (!local.lifecycle().leaving()) {
+            leadAndReport();
+        }
+    }
+
+    private void leadAndReport() {
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership == null || !membership.leads()) {
                 follow(level, membership);
                 return;
             }
-            duties().lead(membership);
+            changes().duties().lead(membership);
         }
         reports.leadsUpTo(groups.highest());
     }
@@ -128,93 +118,21 @@ final class TreeProtocol {
         switch (message) {
             case TreeMessage.Report report -> onReport(report, from, reply);
             case TreeMessage.Above above -> reports.onAbove(above, from, reply);
-            case TreeMessage.Index index -> sync.onIndex(index, from, reply);
-            case TreeMessage.Absent absent -> sync.onAbsent(absent, from);
-            case TreeMessage.Lookup lookup -> sync.onLookup(lookup, reply);
-            case TreeMessage.Listing listing -> sync.onListing(listing, from);
-            case TreeMessage.Inquiry inquiry -> onInquiry(inquiry, from, reply);
-            case TreeMessage.Left left -> accepts(moves.onLeft(left, from), from);
-            case TreeMessage.Split founding -> onSplit(founding, from);
-            case TreeMessage.Merge merger -> onMerge(merger, from);
-            case TreeMessage.Referral referral -> moves.onReferral(referral, from);
-            case TreeMessage.Seek seek -> moves.finder().onSeek(seek, reply);
-            case TreeMessage.Discovery hail -> merge().receive(hail, from, reply);
-            case TreeMessage.CountRequest count -> counting().respond(count, from, reply);
-            case TreeMessage.CountResponse counted -> counting().receive(counted, from);
-            case TreeMessage.CountRedirect pointer -> counting().receive(pointer, from);
-            case TreeMessage.AddressList addresses -> onAddressList(addresses, from);
-            case TreeMessage.OrderSignature _ -> {} // read with its order
-            case TreeMessage.GroupRequest request -> GroupPolls.respond(groups, request, reply);
-            case TreeMessage.GroupResponse response -> onGroupResponse(response, from, reply);
-        }
-    }
-
-    /** Resumes the handling of a message that waited for this confirmation. */
-    private void onGroupResponse(TreeMessage.GroupResponse response, long from, Reply reply) {
-        reply.flush();
-        groups.heardFrom(from, response.group());
-        for (GroupPolls.Claim claim : groups.onResponse(response, from)) {
-            switch (claim.message()) {
-                case TreeMessage.Report report -> reports.record(report, claim.claimant());
-                case TreeMessage.Discovery discovery -> merge().reconcile(discovery, claim.claimant());
-                case TreeMessage.Order order -> receive(order, claim.claimant(), reply);
-                case null, default -> {}
-            }
+            case TreeMessage.Index index -> directories().onIndex(index, from, reply);
+            case TreeMessage.Absent absent -> directories().onAbsent(absent, from);
+            case TreeMessage.Lookup lookup -> directories().onLookup(lookup, reply);
+            case TreeMessage.Listing listing -> directories().onListing(listing, from);
+            default -> changes().receive(message, from, reply);
         }
     }
 
     private void onReport(TreeMessage.Report report, long from, Reply reply) {
         TreeEvent.Reason rejection = reports.receive(groups.of(report.group()), report, from, reply);
         if (rejection == null && groups.losses() != null && reports.isListed(report, from)) {
-            top().onReport(report, from, reply);
+            changes().top().onReport(report, from, reply);
         }
-        accepts(rejection == null || redirectIfDissolved(report.group(), from, reply) ? null : rejection, from);
-    }
-
-    /** Returns true if {@code rejection} is null; otherwise emits a rejection event. */
-    private boolean accepts(TreeEvent.@Nullable Reason rejection, long from) {
-        if (rejection != null) {
+        if (rejection != null && !redirectIfDissolved(report.group(), from, reply)) {
             local.observe(new TreeEvent.Rejected(from, rejection));
-        }
-        return rejection == null;
-    }
-
-    /** Handles an order to split one of this agent's groups. */
-    private void onSplit(TreeMessage.Split founding, long from) {
-        if (!hasLeftDissolved(founding.group())
-                && accepts(checks.validate(founding, from), from)
-                && checks.authorise(founding, from) instanceof TreeMessage.Split order) {
-            orders().receive(order);
-        }
-    }
-
-    private void onAddressList(TreeMessage.AddressList addresses, long from) {
-        if (accepts(checks.validate(addresses, from), from)) {
-            groups.addresses().learn(addresses);
-        }
-    }
-
-    /** Responds to an agent that still lists this one as a member of its group. */
-    private void onInquiry(TreeMessage.Inquiry inquiry, long from, Reply reply) {
-        if (inquiry.group() != local.group() && !redirectIfDissolved(inquiry.group(), from, reply)) {
-            moves.deny(inquiry.group(), reply);
-        }
-    }
-
-    /**
-     * Handles a merge order. A group's leader receives it from the leader of the parent unit, and other members receive
-     * it from a peer. A leaving agent stays in its level-0 group, or it would be declared dead in the other.
-     */
-    private void onMerge(TreeMessage.Merge merger, long from) {
-        boolean stays = local.lifecycle().leaving() && merger.group() == local.group();
-        if (stays || hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
-            return;
-        }
-        LocalGroup membership = groups.of(merger.group());
-        if (membership != null && checks.isParentLeader(membership, from)) {
-            orders().merge(membership, merger.into());
-        } else if (checks.authorise(merger, from) instanceof TreeMessage.Merge order) {
-            orders().receive(order);
         }
     }
 
@@ -222,7 +140,7 @@ final class TreeProtocol {
     void onForeignDatagram(DatagramReader datagram, boolean hasExtension, Reply reply) {
         if (local.group() == 0
                 || redirectIfDissolved(datagram.group(), datagram.sender(), reply)
-                || moves.joinIfOrphaned(datagram)) {
+                || (changes != null && changes.moves().joinIfOrphaned(datagram))) {
             return;
         }
         Member sender = local.roster().find(datagram.sender());
@@ -231,55 +149,36 @@ final class TreeProtocol {
         }
     }
 
-    /** Sends the next batch of queued orders. */
-    void flushOrders() {
-        orders().flush();
-    }
-
-    /**
-     * Returns whether a group is known to be dissolved. If so, sends its successors to the agent that still uses its
-     * id.
-     */
     private boolean redirectIfDissolved(long group, long sender, Reply reply) {
-        return orders != null && orders.redirect(group, sender, reply);
+        return changes != null && changes.redirectIfDissolved(group, sender, reply);
     }
 
-    /** Returns whether this agent has already left the dissolved group, which makes an order for it a duplicate. */
-    private boolean hasLeftDissolved(long group) {
-        return orders != null && orders.isDissolved(group) && groups.of(group) == null;
-    }
-
-    private ReshapeOrders orders() {
-        if (orders == null) {
-            orders = new ReshapeOrders(local, settings, groups, moves, summaries);
+    void seeds(SeedList list) {
+        seeds = list;
+        if (changes != null) {
+            changes.moves().seeds(list);
         }
-        return orders;
     }
 
-    private LeaderDuties duties() {
-        if (duties == null) {
-            duties = new LeaderDuties(local, settings, groups, sync.leaderDirectory(), summaries, orders());
+    private List<Address> seeds() {
+        if (changes != null) {
+            return changes.moves().seeds();
         }
-        return duties;
+        return seeds == null ? List.of() : seeds.addresses();
     }
 
-    TopProtocol top() {
-        if (top == null) {
-            top = new TopProtocol(local, settings, groups, summaries);
+    TreeChanges changes() {
+        if (changes == null) {
+            changes = new TreeChanges(local, groups, reports);
+            if (seeds != null) {
+                changes.moves().seeds(seeds);
+            }
         }
-        return top;
+        return changes;
     }
 
-    /** Handles a message about lost groups, seats, seeds or the swarm's term. */
-    void onTopMessage(Bytes body, DatagramReader datagram, Reply reply) {
-        accepts(top().receive(body, datagram, reply, merge), datagram.sender());
-    }
-
-    private TreeMerge merge() {
-        if (merge == null) {
-            merge = new TreeMerge(local, settings, groups, orders(), moves.seeds(), reports);
-        }
-        return merge;
+    GroupMoves moves() {
+        return changes().moves();
     }
 
     /** Returns the highest level with a reachable leader, or -1. */
@@ -301,17 +200,10 @@ final class TreeProtocol {
     }
 
     DirectorySync directories() {
-        return sync;
+        return reports.directories();
     }
 
     Summaries summaries() {
-        return summaries;
-    }
-
-    SwarmCount counting() {
-        if (counting == null) {
-            counting = new SwarmCount(local, settings, groups, summaries);
-        }
-        return counting;
+        return reports.summaries();
     }
 }

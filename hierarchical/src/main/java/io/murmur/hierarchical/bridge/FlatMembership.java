@@ -12,6 +12,7 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -109,12 +110,12 @@ final class FlatMembership implements Host {
             case Message.Join join -> membership.onJoin(join, datagram.sender(), true, reply);
             case Message.Rosters rosters -> membership.rosters().compare(rosters, reply);
             case Message.Ping ping -> {
-                membership.onPing(ping, datagram, reply);
+                membership.onPing(ping.sequence(), ping.target(), datagram, reply);
                 compareRosters(datagram, reply);
             }
             case Message.Ack ack -> {
                 reply.flush();
-                membership.onAck(ack, datagram.sender());
+                membership.onAck(ack.sequence(), datagram.sender());
                 compareRosters(datagram, reply);
             }
             case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
@@ -191,13 +192,13 @@ final class FlatMembership implements Host {
     }
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         return local.lend(to);
     }
 
     /** Sends within the agent's send limit. Pings and acks, which carry a root, have priority. */
     @Override
-    public void send(Address to, DatagramWriter datagram) {
+    public void send(Endpoint to, DatagramWriter datagram) {
         datagram.reach(Scope.SWARM);
         var _ = datagram.needsRoot() ? local.sendUrgent(to, datagram) : local.send(to, datagram);
     }

@@ -25,6 +25,10 @@ public record ElectedTerm(Configuration configuration, long leader, Ids deputies
     void applyTo(ElectionContext context) {
         context.advanceTerm(FIRST);
         context.followed.assume(leader, deputies);
-        context.enter(leader == context.id ? Leader.leased(context) : new Follower(context));
+        if (leader == context.id) {
+            context.enter(Leader.leased(context));
+        } else {
+            context.follow();
+        }
     }
 }

@@ -127,6 +127,9 @@ public final class Election {
     private void dispatch(long from, ElectionMessage message) {
         Role role = context.role();
         switch (message) {
+            case ElectionMessage.Heartbeat heartbeat -> role.onHeartbeat(from, heartbeat);
+            case ElectionMessage.HeartbeatAck ack -> role.onHeartbeatAck(from, ack);
+            case ElectionMessage.HeartbeatAcks acks -> role.onHeartbeatAcks(from, acks);
             case ElectionMessage.PreVote request -> {
                 context.forward(request);
                 role.onPreVote(request);
@@ -137,9 +140,6 @@ public final class Election {
                 role.onVote(request);
             }
             case ElectionMessage.VoteResponse response -> role.onVoteResponse(from, response);
-            case ElectionMessage.Heartbeat heartbeat -> role.onHeartbeat(from, heartbeat);
-            case ElectionMessage.HeartbeatAck ack -> role.onHeartbeatAck(from, ack);
-            case ElectionMessage.HeartbeatAcks acks -> role.onHeartbeatAcks(from, acks);
             case ElectionMessage.Transfer transfer -> role.onTransfer(transfer);
             case ElectionMessage.Removal removal -> role.onRemoval(from, removal);
             case ElectionMessage.Signature signature -> context.signatures().receive(from, signature);
@@ -162,7 +162,7 @@ public final class Election {
      */
     public void members(long nowNanos, Ids wanted) {
         context.nowNanos = nowNanos;
-        context.wanted = wanted;
+        context.want(wanted);
         context.role().onMembersChanged();
     }
 
@@ -201,6 +201,10 @@ public final class Election {
         } else if (context.role() instanceof Follower && term - 1 > context.term()) {
             context.advanceTerm(term - 1);
         }
+    }
+
+    public long group() {
+        return context.group;
     }
 
     public ElectionState state() {

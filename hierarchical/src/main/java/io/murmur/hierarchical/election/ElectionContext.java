@@ -15,7 +15,6 @@ final class ElectionContext {
     /** Whether the hard state was lost. The member may then have voted in terms that it does not remember. */
     final boolean abstains;
 
-    final ElectionQueue queue;
     final FollowedLeader followed = new FollowedLeader(this);
 
     long nowNanos;
@@ -51,9 +50,15 @@ final class ElectionContext {
     /** Null until this member signs a message or receives a signature. */
     private @Nullable RelaySignatures signatures;
 
+    /** Null while this member sends at most one message in a window, as most followers do. */
+    private @Nullable ElectionQueue queue;
+
+    /** When this member last sent a message without a queue. */
+    private long sentNanos = Long.MIN_VALUE;
+
     private int attempt;
-    private long tokens;
-    private long timerToken;
+    private int tokens;
+    private int timerToken;
     /** The role's deadline. A host timer that fires earlier is rescheduled. */
     private long deadlineNanos;
 
@@ -77,7 +82,6 @@ final class ElectionContext {
         this.vote = kept.vote();
         this.configuration = kept.configuration();
         this.abstains = kept.abstains();
-        this.queue = new ElectionQueue(this);
     }
 
     /**
@@ -93,7 +97,7 @@ final class ElectionContext {
         long boundNanos = ranBefore || founds ? settings.leaseNanos() : 0;
         followed.lease.grant(ranBefore ? HardState.NO_MEMBER : configuration.first(), startedNanos + boundNanos);
         guard = host.provesSenders() ? new ElectionGuard(this) : null;
-        enter(new Follower(this));
+        follow();
     }
 
     HardState hardState() {
@@ -143,7 +147,7 @@ final class ElectionContext {
     }
 
     /** Returns the signature that must precede a message, or null. */
-    ElectionMessage.@Nullable Signature signatureOf(ElectionMessage message) {
+    private ElectionMessage.@Nullable Signature signatureOf(ElectionMessage message) {
         if (!(message instanceof ElectionMessage.Relayable relayable)) {
             return null;
         }
@@ -157,6 +161,13 @@ final class ElectionContext {
      */
     boolean isIncumbent() {
         return followed.lease.holder() == id && nowNanos < followed.lease.untilNanos() + settings.leaseNanos();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // storing the same reference would still make the collector scan this object
+    void want(Ids members) {
+        if (members != wanted) {
+            wanted = members;
+        }
     }
 
     int nextAttempt() {
@@ -183,12 +194,22 @@ final class ElectionContext {
     }
 
     void enter(Role next) {
-        queue.withdraw();
+        withdraw();
         if (!(role instanceof Follower)) {
             dueNanos = Long.MAX_VALUE; // cancels the previous role's timer
         }
         role = next;
         next.enter();
+    }
+
+    /** Becomes a follower, or restarts the election timeout of one. */
+    void follow() {
+        if (role instanceof Follower follower) {
+            withdraw();
+            follower.enter();
+        } else {
+            enter(new Follower(this));
+        }
     }
 
     /** Holds back this member's campaign for one candidacy timeout. */
@@ -215,7 +236,7 @@ final class ElectionContext {
     void setTimer(long delayNanos) {
         deadlineNanos = nowNanos + Math.max(0, delayNanos);
         dueNanos = deadlineNanos;
-        timerToken = schedule(delayNanos);
+        timerToken = (int) schedule(delayNanos);
     }
 
     /**
@@ -233,7 +254,8 @@ final class ElectionContext {
 
     /** Schedules an additional timer and returns its token. */
     long schedule(long delayNanos) {
-        host.schedule(Math.max(0, delayNanos), ++tokens);
+        tokens = tokens % Integer.MAX_VALUE + 1;
+        host.schedule(Math.max(0, delayNanos), tokens);
         return tokens;
     }
 
@@ -248,7 +270,9 @@ final class ElectionContext {
             }
         } else {
             followed.fire(token);
-            queue.fire(token);
+            if (queue != null) {
+                queue.fire(token);
+            }
             if (guard != null) {
                 guard.fire(token);
             }
@@ -300,8 +324,48 @@ final class ElectionContext {
         vote = candidate;
     }
 
+    /** Sends a message as soon as the limit of {@link ElectionQueue} allows. */
     void send(long to, ElectionMessage message) {
-        queue.send(to, message);
+        if (queue != null && queue.isIdle()) {
+            queue = null;
+        }
+        if (queue != null || sentNanos > nowNanos - ElectionQueue.windowNanos(settings)) {
+            queue().send(to, message);
+        } else if (transmit(to, message)) {
+            sentNanos = nowNanos;
+        } else {
+            queue().retry(to, message);
+        }
+    }
+
+    private ElectionQueue queue() {
+        if (queue == null) {
+            queue = new ElectionQueue(this, sentNanos);
+        }
+        return queue;
+    }
+
+    /** Passes a message to the host, after any signature that it needs. Returns false if the host declines it. */
+    boolean transmit(long to, ElectionMessage message) {
+        ElectionMessage.Signature signature = signatureOf(message);
+        return signature == null ? host.send(to, message) : host.send(to, message, signature);
+    }
+
+    /** Returns whether messages are waiting to be sent. */
+    boolean isBacklogged() {
+        return queue != null && queue.isFull();
+    }
+
+    /** Returns whether the rest of the send limit is reserved for heartbeats and acknowledgements. */
+    boolean isBusy() {
+        return queue != null && queue.isBusy();
+    }
+
+    /** Drops this member's queued vote requests and heartbeats, which a new role or round supersedes. */
+    void withdraw() {
+        if (queue != null) {
+            queue.withdraw();
+        }
     }
 
     /** Forwards a message to the members in its slice, if this member has the configuration that the slice indexes. */

@@ -19,6 +19,9 @@ final class ElectionGuard {
     private static final int FORCED_LEASES = 4;
 
     private static final int FORCED_AGAIN_LEASES = 48;
+    /** The number of requests for an overdue heartbeat before the lease expires. */
+    private static final int REQUESTS = 5;
+
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final ElectionContext context;
@@ -29,6 +32,9 @@ final class ElectionGuard {
     private long currentNanos;
 
     private long requestedNanos = NEVER;
+
+    /** When a follower requests an overdue heartbeat from the leader. */
+    private long overdueNanos = Long.MAX_VALUE;
     /** The member that last made this one send a response, and when. */
     private long served;
 
@@ -61,7 +67,7 @@ final class ElectionGuard {
                 isAuthentic(from, transfer) || reject(from, transfer, ElectionRejection.NOT_THE_LEADER);
             case ElectionMessage.Removal removal -> admits(from, removal);
             case ElectionMessage.HeartbeatRequest _ -> mayServe(from);
-            case ElectionMessage.LeaderRequest _ -> !context.queue.isBusy() && mayServe(from);
+            case ElectionMessage.LeaderRequest _ -> !context.isBusy() && mayServe(from);
             case ElectionMessage.LeaderResponse response -> onResponse(from, response);
             default -> true;
         };
@@ -70,7 +76,7 @@ final class ElectionGuard {
 
     private @Nullable Heartbeat admit(long from, Heartbeat heartbeat) {
         if (heartbeat.term() < context.term()) { // rejected later, with a response
-            return !context.queue.isBusy() && mayServe(from) ? heartbeat : null;
+            return !context.isBusy() && mayServe(from) ? heartbeat : null;
         }
         if (context.role() instanceof Leader leader) {
             if (leader.acts(context.nowNanos)) {
@@ -133,8 +139,30 @@ final class ElectionGuard {
         return relayed < RELAYED_MAX ? mayServe(from) : reject(from, heartbeat, ElectionRejection.STALE_ROUND);
     }
 
+    /** Expects the next heartbeat one interval before the lease expires. */
+    void expectHeartbeat() {
+        requestAt(context.followed.lease.untilNanos() - context.settings.heartbeatNanos());
+    }
+
+    long overdueNanos() {
+        return overdueNanos;
+    }
+
+    /** Bypasses a relay that withholds heartbeats, so that a lease expires only if the leader is unreachable. */
+    void requestIfOverdue() {
+        if (context.nowNanos >= overdueNanos) {
+            requestHeartbeat();
+            requestAt(context.nowNanos + context.settings.heartbeatNanos() / REQUESTS);
+        }
+    }
+
+    private void requestAt(long nanos) {
+        boolean led = context.followed.lease.holds(context.followed.leader(), Math.max(nanos, context.nowNanos));
+        overdueNanos = led ? nanos : Long.MAX_VALUE;
+    }
+
     /** Requests a heartbeat from the leader itself. */
-    void requestHeartbeat() {
+    private void requestHeartbeat() {
         requestedNanos = context.nowNanos;
         context.send(
                 context.followed.leader(),
@@ -219,7 +247,7 @@ final class ElectionGuard {
         // a flood of requests must not displace heartbeats and acknowledgements
         boolean led = context.role() instanceof Leader
                 || lease.holds(context.followed.leader(), context.nowNanos + context.settings.heartbeatNanos());
-        return !led || (!context.queue.isBusy() && mayServe(from)) || reject(from, request, ElectionRejection.LEASE);
+        return !led || (!context.isBusy() && mayServe(from)) || reject(from, request, ElectionRejection.LEASE);
     }
 
     /** Returns whether this member has just joined or restarted, and a leader's first heartbeat may be on its way. */

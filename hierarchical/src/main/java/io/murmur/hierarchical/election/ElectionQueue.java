@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rate-limits a member's outgoing election messages. Messages over the limit are queued in order; delay never makes an
- * election message unsafe. Uses almost no memory between heartbeats.
+ * election message unsafe.
  */
 final class ElectionQueue {
     /** The maximum number of datagrams in any {@link #WINDOW_NANOS} of real time. */
@@ -20,13 +20,11 @@ final class ElectionQueue {
 
     private static final int WAITING_MAX = 128;
 
-    private static final long[] NEVER = {};
-
     private final ElectionContext context;
     /** Null while empty. */
     private @Nullable ArrayDeque<Pending> waiting;
     /** The send times of the datagrams in the current window. */
-    private long[] sentNanos = NEVER;
+    private long[] sentNanos = new long[DATAGRAMS_MAX / 2];
 
     private int sent;
     private long timerToken;
@@ -39,8 +37,15 @@ final class ElectionQueue {
         }
     }
 
-    ElectionQueue(ElectionContext context) {
+    /** Starts with one datagram, which was sent at {@code lastNanos}. */
+    ElectionQueue(ElectionContext context, long lastNanos) {
         this.context = context;
+        sentNanos[sent++] = lastNanos;
+    }
+
+    /** Returns whether no message is waiting, and none was sent in the current window. */
+    boolean isIdle() {
+        return waiting == null && hasCapacity() && sent == 0;
     }
 
     /** Sends a message as soon as the limit allows. Drops it if the queue is full. */
@@ -51,10 +56,15 @@ final class ElectionQueue {
                 queued.add(new Pending(to, message));
             }
         } else if (!hasCapacity() || !dispatch(to, message)) {
-            waiting = new ArrayDeque<>();
-            waiting.add(new Pending(to, message));
-            scheduleRetry();
+            retry(to, message);
         }
+    }
+
+    /** Queues the first message that could not be sent. */
+    void retry(long to, ElectionMessage message) {
+        waiting = new ArrayDeque<>();
+        waiting.add(new Pending(to, message));
+        scheduleRetry();
     }
 
     /** Returns whether messages are waiting. */
@@ -67,7 +77,6 @@ final class ElectionQueue {
         return isFull() || !hasCapacity() || sent >= DATAGRAMS_MAX * 2 / 3;
     }
 
-    /** Drops this member's queued vote requests and heartbeats, which a new role or round supersedes. */
     void withdraw() {
         if (waiting != null) {
             waiting.removeIf(pending -> pending.isRequestFrom(context.id));
@@ -97,33 +106,32 @@ final class ElectionQueue {
      * send.
      */
     private void scheduleRetry() {
-        timerToken =
-                context.schedule(sent < DATAGRAMS_MAX ? RETRY_NANOS : sentNanos[0] + windowNanos() - context.nowNanos);
+        timerToken = context.schedule(
+                sent < DATAGRAMS_MAX ? RETRY_NANOS : sentNanos[0] + windowNanos(context.settings) - context.nowNanos);
     }
 
-    private long windowNanos() {
-        return (long) (WINDOW_NANOS * (1 + context.settings.clockDrift()));
+    static long windowNanos(ElectionSettings settings) {
+        return (long) (WINDOW_NANOS * (1 + settings.clockDrift()));
     }
 
     private boolean hasCapacity() {
-        long sinceNanos = context.nowNanos - windowNanos();
+        long sinceNanos = context.nowNanos - windowNanos(context.settings);
         int expired = 0;
         while (expired < sent && sentNanos[expired] <= sinceNanos) {
             expired++;
         }
-        sent -= expired;
-        System.arraycopy(sentNanos, expired, sentNanos, 0, sent);
-        sentNanos = sent == 0 ? NEVER : sentNanos;
+        if (expired > 0) {
+            sent -= expired;
+            System.arraycopy(sentNanos, expired, sentNanos, 0, sent);
+        }
         return sent < DATAGRAMS_MAX;
     }
 
     private boolean dispatch(long to, ElectionMessage message) {
-        ElectionMessage.Signature signature = context.signatureOf(message);
-        boolean accepted =
-                signature == null ? context.host.send(to, message) : context.host.send(to, message, signature);
+        boolean accepted = context.transmit(to, message);
         if (accepted) {
             if (sent == sentNanos.length) {
-                sentNanos = Arrays.copyOf(sentNanos, Math.clamp(2L * sent, 1, DATAGRAMS_MAX));
+                sentNanos = Arrays.copyOf(sentNanos, DATAGRAMS_MAX);
             }
             sentNanos[sent++] = context.nowNanos;
         }

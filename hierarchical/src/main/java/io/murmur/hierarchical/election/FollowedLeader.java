@@ -110,7 +110,7 @@ final class FollowedLeader {
             learn(heartbeat);
             lease.grant(leader, context.nowNanos + heartbeat.leaseNanos());
             respond(from, heartbeat);
-            context.enter(new Follower(context));
+            context.follow();
         }
     }
 
@@ -132,7 +132,9 @@ final class FollowedLeader {
             context.advanceTerm(heartbeat.term());
         }
         round = heartbeat.round();
-        relay = relay != null && relay.isComplete() ? null : relay;
+        if (relay != null && relay.isComplete()) {
+            relay = null;
+        }
         context.failures = 0;
         context.clearRemoval();
         context.deferredVote = null;
@@ -145,9 +147,9 @@ final class FollowedLeader {
         if (heartbeat.deputies().size() > 0 && !heartbeat.deputies().equals(deputies)) {
             deputies = context.host.intern(heartbeat.deputies());
         }
-        Configuration theirs = new Configuration(heartbeat.stamp(), heartbeat.electorate());
-        if (theirs.members().size() > 0 && context.configuration().stamp().isBefore(theirs.stamp())) {
-            context.configure(theirs);
+        if (heartbeat.electorate().members().size() > 0
+                && context.configuration().stamp().isBefore(heartbeat.stamp())) {
+            context.configure(new Configuration(heartbeat.stamp(), heartbeat.electorate()));
         }
     }
 

@@ -10,13 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Follower implements Role {
     private static final int DOUBLINGS_MAX = 16;
-    /** The number of requests for an overdue heartbeat before the lease expires. */
-    private static final int REQUESTS = 5;
-
     private final ElectionContext context;
     private long campaignNanos;
-    /** When to request an overdue heartbeat from the leader. */
-    private long requestNanos = Long.MAX_VALUE;
 
     Follower(ElectionContext context) {
         this.context = context;
@@ -36,27 +31,16 @@ final class Follower implements Role {
     public void enter() {
         long boundNanos = Math.max(context.followed.lease.untilNanos(), context.deferredUntilNanos);
         campaignNanos = Math.max(context.nowNanos, boundNanos) + timeoutNanos() + backoffNanos();
-        if (context.guard() != null) {
-            requestAt(context.followed.lease.untilNanos() - context.settings.heartbeatNanos());
+        ElectionGuard guard = context.guard();
+        if (guard != null) {
+            guard.expectHeartbeat();
         }
         resetTimer();
     }
 
-    private void requestAt(long nanos) {
-        boolean led = context.followed.lease.holds(context.followed.leader(), Math.max(nanos, context.nowNanos));
-        requestNanos = led ? nanos : Long.MAX_VALUE;
-    }
-
-    /** Bypasses a relay that withholds heartbeats, so that a lease expires only if the leader is unreachable. */
-    private void requestIfOverdue() {
-        ElectionGuard guard = context.guard();
-        if (guard != null && context.nowNanos >= requestNanos) {
-            guard.requestHeartbeat();
-            requestAt(context.nowNanos + context.settings.heartbeatNanos() / REQUESTS);
-        }
-    }
-
     private void resetTimer() {
+        ElectionGuard guard = context.guard();
+        long requestNanos = guard == null ? Long.MAX_VALUE : guard.overdueNanos();
         long nextNanos =
                 Math.min(Math.min(campaignNanos, requestNanos), context.voter().dueNanos());
         context.postponeTimer(nextNanos - context.nowNanos);
@@ -134,7 +118,10 @@ final class Follower implements Role {
 
     @Override
     public void fire() {
-        requestIfOverdue();
+        ElectionGuard guard = context.guard();
+        if (guard != null) {
+            guard.requestIfOverdue();
+        }
         ElectionMessage.VoteRequest due = context.voter().due();
         if (due != null) {
             resetTimer();

@@ -2,17 +2,18 @@ package io.murmur.hierarchical.election;
 
 /** A leader's record of one follower. */
 final class FollowerProgress {
+    private static final long NEVER = Long.MIN_VALUE;
+
     final long id;
     /** The follower's index in the leader's configuration. */
-    int index;
+    byte index;
 
-    boolean responded;
     /** The send time of the latest heartbeat that it acknowledged. */
-    long sentNanos;
+    private long sentNanos = NEVER;
     /** The number of its configuration; 0 if that is from another term. */
     int number;
 
-    int priority;
+    byte priority;
     /**
      * Whether it did not vote for this leader, or has not responded since it was chosen as a relay. Such members relay
      * last.
@@ -30,16 +31,15 @@ final class FollowerProgress {
     }
 
     void acknowledged(long heartbeatNanos, int configurationNumber, int reportedPriority) {
-        sentNanos = responded ? Math.max(sentNanos, heartbeatNanos) : heartbeatNanos;
+        sentNanos = Math.max(sentNanos, heartbeatNanos);
         number = configurationNumber;
-        priority = reportedPriority;
-        responded = true;
+        priority = (byte) reportedPriority;
         unresponsive = false;
         justRelayed = false;
     }
 
     boolean respondedSince(long nanos) {
-        return responded && sentNanos >= nanos;
+        return sentNanos >= nanos;
     }
 
     /**
@@ -53,8 +53,8 @@ final class FollowerProgress {
         if (unresponsive && relayRound != other.relayRound) {
             return relayRound < other.relayRound;
         }
-        if (responded != other.responded || sentNanos != other.sentNanos) {
-            return responded && (!other.responded || sentNanos > other.sentNanos);
+        if (sentNanos != other.sentNanos) {
+            return sentNanos > other.sentNanos;
         }
         return justRelayed == other.justRelayed ? priority > other.priority : other.justRelayed;
     }

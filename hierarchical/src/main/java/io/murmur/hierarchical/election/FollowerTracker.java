@@ -3,15 +3,18 @@ package io.murmur.hierarchical.election;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the progress of a leader's followers and the start of its lease. */
 final class FollowerTracker {
     private final long self;
-    private List<FollowerProgress> followers = new ArrayList<>();
+    private Ids members = Ids.NONE;
+
+    /** The members in the same order, without the leader. */
+    private List<FollowerProgress> followers = List.of();
+
     private long leasedNanos;
 
     /** Until the first lease is granted, the lease period counts from {@code electedNanos}. */
@@ -21,28 +24,26 @@ final class FollowerTracker {
     }
 
     /** Replaces the members, retaining the progress of those that remain. */
-    void setMembers(Ids members) {
-        List<FollowerProgress> next = new ArrayList<>(members.size());
-        for (int i = 0; i < members.size(); i++) {
-            long id = members.at(i);
+    void setMembers(Ids ids) {
+        List<FollowerProgress> next = new ArrayList<>(ids.size());
+        for (int i = 0; i < ids.size(); i++) {
+            long id = ids.at(i);
             if (id != self) {
                 FollowerProgress known = find(id);
                 FollowerProgress follower = known == null ? new FollowerProgress(id) : known;
-                follower.index = i;
+                follower.index = (byte) i;
                 next.add(follower);
             }
         }
+        members = ids;
         followers = next;
     }
 
     @Nullable
     FollowerProgress find(long id) {
-        for (FollowerProgress follower : followers) {
-            if (follower.id == id) {
-                return follower;
-            }
-        }
-        return null;
+        int index = id == self ? -1 : members.indexOf(id);
+        boolean followsLeader = followers.size() < members.size() && id > self; // members are in ascending order
+        return index < 0 ? null : followers.get(followsLeader ? index - 1 : index);
     }
 
     /** Records which members voted, and so are alive, and which relayed for the candidate. */
@@ -54,7 +55,7 @@ final class FollowerTracker {
     }
 
     List<FollowerProgress> all() {
-        return Collections.unmodifiableList(followers);
+        return followers;
     }
 
     /** Returns the best relay of a slice. */
@@ -103,22 +104,32 @@ final class FollowerTracker {
 
     /** Returns the first deputy if it has at least this priority, or {@link HardState#NO_MEMBER}. */
     long outranking(int priority, long sinceNanos) {
-        List<FollowerProgress> ready = ready(sinceNanos);
-        return ready.isEmpty() || ready.getFirst().priority < priority ? HardState.NO_MEMBER : ready.getFirst().id;
+        List<FollowerProgress> best = best(1, sinceNanos);
+        return best.isEmpty() || best.getFirst().priority < priority ? HardState.NO_MEMBER : best.getFirst().id;
     }
 
     /** Returns the members that responded since {@code sinceNanos}, by priority and then in configuration order. */
     Ids deputies(long sinceNanos) {
-        return Ids.of(ready(sinceNanos).stream()
-                .limit(ElectionMessage.DEPUTIES_MAX)
-                .mapToLong(follower -> follower.id)
-                .toArray());
+        List<FollowerProgress> best = best(ElectionMessage.DEPUTIES_MAX, sinceNanos);
+        long[] ids = new long[best.size()];
+        Arrays.setAll(ids, i -> best.get(i).id);
+        return Ids.of(ids);
     }
 
-    private List<FollowerProgress> ready(long sinceNanos) {
-        return followers.stream()
-                .filter(follower -> follower.respondedSince(sinceNanos))
-                .sorted(Comparator.comparingInt((FollowerProgress follower) -> -follower.priority))
-                .toList();
+    private List<FollowerProgress> best(int count, long sinceNanos) {
+        List<FollowerProgress> best = new ArrayList<>(count + 1);
+        for (FollowerProgress follower : followers) {
+            int rank = best.size();
+            while (rank > 0 && best.get(rank - 1).priority < follower.priority) {
+                rank--;
+            }
+            if (rank < count && follower.respondedSince(sinceNanos)) {
+                best.add(rank, follower);
+                if (best.size() > count) {
+                    best.removeLast();
+                }
+            }
+        }
+        return best;
     }
 }

@@ -2,15 +2,17 @@ package io.murmur.hierarchical.election;
 
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Slice;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One round of heartbeats: its start time, its configuration and the slice assigned to each relay. */
 final class HeartbeatRound {
     final int count;
     final long sentNanos;
     final Configuration configuration;
-    private final Map<Long, Slice> relays = new LinkedHashMap<>();
+    private final List<Assignment> relays = new ArrayList<>();
+
+    private record Assignment(long relay, Slice slice) {}
 
     HeartbeatRound(int count, long sentNanos, Configuration configuration) {
         this.count = count;
@@ -19,18 +21,27 @@ final class HeartbeatRound {
     }
 
     void assign(long relay, Slice slice) {
-        relays.put(relay, slice);
+        relays.add(new Assignment(relay, slice));
     }
 
     /** Returns whether a relay acknowledges only for itself and its assigned slice. */
     boolean isAssigned(long relay, ElectionMessage.HeartbeatAcks acks) {
-        Slice slice = relays.get(relay);
-        return slice != null
-                && acks.number() == configuration.stamp().number()
-                && acks.acks().stream().allMatch(ack -> slice.contains(ack.index()) || isIndexOf(relay, ack.index()));
+        Slice slice = sliceOf(relay);
+        int own = configuration.members().indexOf(relay);
+        for (ElectionMessage.Ack ack : acks.acks()) {
+            if (!slice.contains(ack.index()) && ack.index() != own) {
+                return false;
+            }
+        }
+        return !slice.isEmpty() && acks.number() == configuration.stamp().number();
     }
 
-    private boolean isIndexOf(long member, int index) {
-        return configuration.members().indexOf(member) == index;
+    private Slice sliceOf(long relay) {
+        for (Assignment assignment : relays.reversed()) {
+            if (assignment.relay == relay) {
+                return assignment.slice;
+            }
+        }
+        return Slice.NONE;
     }
 }

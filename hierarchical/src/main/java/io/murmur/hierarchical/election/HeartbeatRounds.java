@@ -22,6 +22,9 @@ final class HeartbeatRounds {
     private final @Nullable HeartbeatRound[] rounds = new HeartbeatRound[RETAINED];
     private int count;
 
+    /** Whether some members get the current round's heartbeat outside their slices. */
+    private boolean direct;
+
     HeartbeatRounds(ElectionContext context, FollowerTracker followers) {
         this.context = context;
         this.followers = followers;
@@ -36,10 +39,11 @@ final class HeartbeatRounds {
 
     /** Sends a heartbeat to every member, directly or through relays. */
     void startRound() {
-        context.queue.withdraw();
+        context.withdraw();
         forget(context.nowNanos - context.settings.leaseNanos());
         List<FollowerProgress> missed = missed();
         count++;
+        direct = !missed.isEmpty();
         HeartbeatRound round = new HeartbeatRound(count, context.nowNanos, context.configuration());
         rounds[Math.floorMod(count, RETAINED)] = round;
         for (FollowerProgress follower : missed) {
@@ -54,7 +58,8 @@ final class HeartbeatRounds {
     /** Returns up to {@code directMax} members that the last round missed, least recently contacted first. */
     private List<FollowerProgress> missed() {
         HeartbeatRound last = find(count);
-        if (last == null || followers.all().size() <= context.settings.directMax()) {
+        int size = followers.all().size();
+        if (last == null || size <= context.settings.directMax() || followers.countResponsive(last.sentNanos) > size) {
             return List.of();
         }
         return followers.all().stream()
@@ -67,7 +72,9 @@ final class HeartbeatRounds {
     private void forget(long beforeNanos) {
         for (int i = 0; i < RETAINED; i++) {
             HeartbeatRound round = rounds[i];
-            rounds[i] = round == null || round.sentNanos < beforeNanos ? null : round;
+            if (round != null && round.sentNanos < beforeNanos) {
+                rounds[i] = null;
+            }
         }
     }
 
@@ -87,16 +94,24 @@ final class HeartbeatRounds {
     /** Replaces relays that have not responded. */
     void replaceRelays() {
         HeartbeatRound round = find(count);
-        if (round == null || !round.configuration.equals(context.configuration())) {
+        if (round == null || !awaitsRelay(followers.all()) || !round.configuration.equals(context.configuration())) {
             return;
         }
         for (List<FollowerProgress> slice : slices()) {
             FollowerProgress other = FollowerTracker.relay(slice);
-            if (other.relayRound < count
-                    && slice.stream().anyMatch(follower -> follower.unresponsive && follower.relayRound == count)) {
+            if (other.relayRound < count && awaitsRelay(slice)) {
                 send(round, slice, other);
             }
         }
+    }
+
+    private boolean awaitsRelay(List<FollowerProgress> members) {
+        for (FollowerProgress follower : members) {
+            if (follower.unresponsive && follower.relayRound == count) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Marks the last round's relays, so that other members relay next. */
@@ -108,7 +123,11 @@ final class HeartbeatRounds {
 
     /** Returns the slices, without the members that get this round's heartbeat directly. */
     private List<List<FollowerProgress>> slices() {
-        return Slices.even(followers.all(), context.settings.directMax()).stream()
+        List<List<FollowerProgress>> slices = Slices.even(followers.all(), context.settings.directMax());
+        if (!direct) {
+            return slices;
+        }
+        return slices.stream()
                 .map(slice -> slice.stream()
                         .filter(follower -> follower.directRound < count)
                         .toList())

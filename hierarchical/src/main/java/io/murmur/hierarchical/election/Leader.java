@@ -8,6 +8,7 @@ import io.murmur.hierarchical.wire.Stamp;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leads a term, and may act only while a quorum's leases are valid (Gray and Cheriton 1989). Each lease counts from the
@@ -41,6 +42,9 @@ final class Leader implements Role {
 
     /** The responsive members that the latest step removed. They are notified once it is committed. */
     private Ids dismissed = Ids.NONE;
+
+    /** The observed membership that the configuration was last found to match, or null. */
+    private @Nullable Ids matched;
 
     Leader(ElectionContext context, Poll votes) {
         this(context, votes.granted(), votes.relays());
@@ -241,7 +245,7 @@ final class Leader implements Role {
         FollowerProgress follower = followers.find(from);
         if (follower == null) {
             context.reject(from, request, ElectionRejection.STRANGER);
-        } else if (!context.queue.isFull()) {
+        } else if (!context.isBacklogged()) {
             context.signatures().signConfigurations();
             rounds.repeat(follower, number(request.stamp()));
         }
@@ -300,7 +304,11 @@ final class Leader implements Role {
      * Moves the configuration one step towards the observed membership. A quorum must have acknowledged the previous
      * step in this term (Schultz, Dardik and Tripakis 2021).
      */
+    @SuppressWarnings("ReferenceEquality") // the host passes the same immutable ids until its membership changes
     private void reconfigure() {
+        if (matched == context.wanted) {
+            return;
+        }
         Configuration configuration = context.configuration();
         boolean committed =
                 followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
@@ -311,6 +319,9 @@ final class Leader implements Role {
             persistDeadlineNanos = stuck
                     ? Math.min(persistDeadlineNanos, context.nowNanos + context.settings.leaseNanos())
                     : Long.MAX_VALUE;
+            matched = next.equals(configuration) && configuration.electorate().isMajorityOf(context.wanted)
+                    ? context.wanted
+                    : null;
         }
     }
 
@@ -353,6 +364,7 @@ final class Leader implements Role {
     private boolean configure(Configuration next) {
         boolean kept = context.configure(next);
         if (kept) {
+            matched = null;
             dismissed = context.host.notifiesRemoved() ? Ids.of(responsiveOutside(next)) : Ids.NONE;
             followers.setMembers(next.members());
         }

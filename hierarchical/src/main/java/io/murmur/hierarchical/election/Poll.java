@@ -114,7 +114,7 @@ final class Poll {
     private void sendRequests() {
         attempts++;
         context.setTimer(context.settings.candidacyNanos() / ATTEMPTS_MAX);
-        context.queue.withdraw();
+        context.withdraw();
         int enough = attempts > 1 || alive.size() == 0 ? Ids.MAX : configuration.quorum() - 1 + SPARE;
         for (List<Long> slice : orderedSlices()) {
             if (enough > 0 && !isOnlyFailedLeader(slice)) {

@@ -3,9 +3,8 @@ package io.murmur.hierarchical.election;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Slice;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,8 @@ final class Relay {
     private final long term;
     private final int round;
     private final Slice slice;
-    /** The acknowledgements by member index; null once all have arrived. */
-    private @Nullable Map<Integer, ElectionMessage.Ack> acks;
+    /** The acknowledgements by ascending index; null once all have arrived. */
+    private @Nullable List<ElectionMessage.Ack> acks;
 
     private long timerToken;
     private boolean waiting;
@@ -33,9 +32,8 @@ final class Relay {
         this.term = heartbeat.term();
         this.round = heartbeat.round();
         this.slice = heartbeat.slice();
-        Map<Integer, ElectionMessage.Ack> collected = new TreeMap<>();
-        add(collected, context.id, context.priority(), true);
-        acks = collected;
+        acks = new ArrayList<>(slice.size() + 1);
+        acks.add(new ElectionMessage.Ack(configuration.members().indexOf(context.id), context.priority(), true));
     }
 
     boolean isOf(ElectionMessage.Heartbeat other) {
@@ -51,13 +49,12 @@ final class Relay {
     void forward(ElectionMessage.Heartbeat heartbeat) {
         waitForMore();
         Ids members = configuration.members();
-        for (int index = 0; index < members.size(); index++) {
+        ElectionMessage routine = heartbeat.forwarded();
+        for (int index = slice.first(); index < Math.min(members.size(), slice.first() + Slice.SPAN); index++) {
             if (slice.contains(index)) {
                 context.send(
                         members.at(index),
-                        slice.lacks(index)
-                                ? heartbeat.forwardedWith(configuration.electorate())
-                                : heartbeat.forwarded());
+                        slice.lacks(index) ? heartbeat.forwardedWith(configuration.electorate()) : routine);
             }
         }
     }
@@ -66,9 +63,9 @@ final class Relay {
     boolean onAck(long from, ElectionMessage.HeartbeatAck ack) {
         int index = configuration.members().indexOf(from);
         boolean expected = ack.term() == term && ack.round() == round && slice.contains(index);
-        Map<Integer, ElectionMessage.Ack> collected = acks;
-        if (expected && collected != null && !collected.containsKey(index)) {
-            add(collected, from, ack.priority(), ack.stamp().equals(configuration.stamp()));
+        List<ElectionMessage.Ack> collected = acks;
+        boolean holds = ack.stamp().equals(configuration.stamp());
+        if (expected && collected != null && add(collected, new ElectionMessage.Ack(index, ack.priority(), holds))) {
             if (collected.size() > slice.size()) {
                 respond(collected);
                 acks = null;
@@ -79,9 +76,17 @@ final class Relay {
         return expected;
     }
 
-    private void add(Map<Integer, ElectionMessage.Ack> to, long member, int priority, boolean holds) {
-        int index = configuration.members().indexOf(member);
-        to.put(index, new ElectionMessage.Ack(index, priority, holds));
+    /** Inserts an acknowledgement in order. Returns false if the member's is already there. */
+    private static boolean add(List<ElectionMessage.Ack> to, ElectionMessage.Ack ack) {
+        int at = to.size();
+        while (at > 0 && to.get(at - 1).index() > ack.index()) {
+            at--;
+        }
+        boolean first = at == 0 || to.get(at - 1).index() < ack.index();
+        if (first) {
+            to.add(at, ack);
+        }
+        return first;
     }
 
     private void waitForMore() {
@@ -95,11 +100,11 @@ final class Relay {
         }
     }
 
-    private void respond(Map<Integer, ElectionMessage.Ack> collected) {
+    private void respond(List<ElectionMessage.Ack> collected) {
         waiting = false;
         context.send(
                 leader,
                 new ElectionMessage.HeartbeatAcks(
-                        context.group, term, round, configuration.stamp().number(), List.copyOf(collected.values())));
+                        context.group, term, round, configuration.stamp().number(), List.copyOf(collected)));
     }
 }

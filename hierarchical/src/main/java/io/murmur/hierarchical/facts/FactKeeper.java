@@ -45,6 +45,12 @@ public final class FactKeeper {
     public FactKeeper(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
+        this.group = local.group();
+    }
+
+    /** Returns whether a starting agent needs a keeper before it meets a fact or joins a group. */
+    public static boolean isNeeded(AgentContext local) {
+        return local.peers() == 0 || local.state().size(Scope.GROUP) > 0;
     }
 
     /** Adopts this agent's facts in its initial state. An agent that starts with its group's roster writes nothing. */
@@ -56,12 +62,12 @@ public final class FactKeeper {
     }
 
     /** Returns whether an entry sets or deletes a group-scoped fact. */
-    private static boolean isFact(Entry entry) {
+    public static boolean isFact(Entry entry) {
         return entry.scope() == Scope.GROUP && FactNames.of(entry) != null;
     }
 
     /** Returns whether an entry is a fact of an agent that the roster does not list, or lists as left. */
-    public boolean isForeign(Entry entry) {
+    public static boolean isForeign(AgentContext local, Entry entry) {
         if (entry.scope() != Scope.GROUP || entry.owner() == local.id()) {
             return false;
         }
@@ -133,7 +139,7 @@ public final class FactKeeper {
     private void dropForeign() {
         List<Hash> keys = new ArrayList<>();
         local.state().forEach(Scope.GROUP, entry -> {
-            if (isForeign(entry)) {
+            if (isForeign(local, entry)) {
                 keys.add(entry.key());
             }
         });

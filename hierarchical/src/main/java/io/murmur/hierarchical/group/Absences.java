@@ -79,7 +79,7 @@ public final class Absences {
         int below = groups.tree().top() - level;
         long sinceMillis = local.nowMillis() - (SPREAD_REPORTS + below) * settings.reportNanos() / NANOS_PER_MILLI;
         Directory directory = groups.tree().directory(level);
-        int missing = below == 0 && losses != null ? losses.lost().size() : 0;
+        int missing = below == 0 && losses != null ? losses.count() : 0;
         for (MissingGroup absent : directory == null ? List.<MissingGroup>of() : directory.absent()) {
             Loss loss = find(absent);
             missing += loss == null || (below > 0 && loss.isLost() && loss.atMillis() >= sinceMillis) ? 1 : 0;
@@ -180,10 +180,12 @@ public final class Absences {
             return; // the chain may be stale
         }
         long slackMillis = (settings.vanishedNanos() + settings.orphanNanos()) / NANOS_PER_MILLI;
-        for (MissingGroup missing : known.lost()) {
-            Loss loss = known.find(missing.group());
-            if (witness != null && loss != null && loss.isLost() && witness.resolve(loss, known, slackMillis)) {
-                groups.markMissing(loss.group());
+        if (witness != null && known.count() > 0) {
+            for (long group : witness.groups()) {
+                Loss loss = known.find(group);
+                if (loss != null && loss.isLost() && witness.resolve(loss, known, slackMillis)) {
+                    groups.markMissing(loss.group());
+                }
             }
         }
         groups.tree().chain().forEach(group -> known.markFound(group.group()));

@@ -27,17 +27,15 @@ public final class AddressBook {
         this.groups = groups;
     }
 
-    /** Returns the address of a member of the group at a level, or null if it is unknown. */
-    public @Nullable Address find(int level, long id) {
-        Contact named = level == 0 ? null : groups.tree().member(level, id);
+    /** Returns the address of a member of the unit at a level, or null if it is unknown. */
+    @Nullable
+    Address find(int level, long id) {
+        Contact named = groups.tree().member(level, id);
         if (named != null) {
             return named.address();
         }
         Member peer = local.roster().find(id);
-        if (peer != null) {
-            return peer.address();
-        }
-        return level == 0 ? null : cached.get(id);
+        return peer != null ? peer.address() : cached.get(id);
     }
 
     /**
@@ -51,7 +49,9 @@ public final class AddressBook {
         if (cached.isEmpty()) {
             cached = new LinkedHashMap<>();
         }
-        cached.put(id, address);
+        if (!address.equals(cached.get(id))) {
+            cached.put(id, address);
+        }
         if (cached.size() > CACHED_MAX) {
             cached.remove(cached.keySet().iterator().next());
         }

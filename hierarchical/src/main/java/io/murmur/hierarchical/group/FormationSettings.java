@@ -29,6 +29,7 @@ public record FormationSettings(
     private static final long MILLI = 1_000_000L;
     private static final int TRANSIT_REPORTS = 3;
     private static final int REFOUND_TIMES = 6;
+    private static final int HOLD_DOWN_TIMES = 6;
 
     public FormationSettings {
         if (groupMax < 4 || groupMax > Ids.MAX || groupMin < 0 || groupMin > groupMax / 2) {
@@ -69,6 +70,11 @@ public record FormationSettings(
     /** Returns how long a level-0 group may be leaderless, with no other group in reach, before it is given up. */
     public long refoundNanos() {
         return REFOUND_TIMES * orphanNanos;
+    }
+
+    /** Returns how long a lost group counts as missing, and a leader delays what it concludes from silence. */
+    public long holdDownNanos() {
+        return HOLD_DOWN_TIMES * vanishedNanos;
     }
 
     /** Returns these settings with other group size limits. */

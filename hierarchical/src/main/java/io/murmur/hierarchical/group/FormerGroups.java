@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded history of the groups and units that an agent has left. Evicts the oldest first. */
@@ -17,7 +18,7 @@ final class FormerGroups {
     private static final int MISSING_MAX = 16;
     private static final int UNITS_MAX = 3;
 
-    private final Map<Long, Left> left = new LinkedHashMap<>();
+    private final RecentGroups<Left> left = new RecentGroups<>(LEFT_MAX);
 
     /** Groups and units that this agent abandoned. Their agents may still be running. */
     private List<MissingGroup> missing = List.of();
@@ -30,11 +31,7 @@ final class FormerGroups {
 
     /** Records the election state of a group that the agent leaves. */
     void leave(long group, HardState kept, long leader) {
-        left.remove(group);
         left.put(group, new Left(kept, leader));
-        if (left.size() > LEFT_MAX) {
-            left.remove(left.keySet().iterator().next());
-        }
     }
 
     /** Returns the hard state of a former group, or null if it is not retained. */
@@ -47,7 +44,9 @@ final class FormerGroups {
     /** Returns the hard state of all retained groups, most recent last. */
     Map<Long, HardState> hardState() {
         Map<Long, HardState> kept = new LinkedHashMap<>();
-        left.forEach((group, known) -> kept.put(group, known.kept()));
+        for (long group : left.groups()) {
+            kept.put(group, Objects.requireNonNull(hardState(group)));
+        }
         return kept;
     }
 
@@ -56,6 +55,11 @@ final class FormerGroups {
         Left known = left.get(group);
         return known != null
                 && (known.leader() == agent || known.kept().configuration().contains(agent));
+    }
+
+    /** Returns whether an agent was a node of one of the most recent ancestor units. */
+    boolean wasNode(long unit, long agent) {
+        return units.stream().anyMatch(known -> known.group() == unit && known.numberOf(agent) >= 0);
     }
 
     /** Records a former ancestor unit, so that its nodes can be contacted later. */

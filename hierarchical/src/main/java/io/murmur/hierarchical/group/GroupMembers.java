@@ -5,30 +5,13 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Ids;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the observed membership of a group or unit. */
+/** Derives the observed membership of a unit. */
 final class GroupMembers {
     private GroupMembers() {}
-
-    /** Returns the members of a level-0 group: the live members of the roster. */
-    static Ids ofGroup(Roster roster) {
-        long[] ids = new long[Ids.MAX];
-        int count = 0;
-        for (int at = 0; at < roster.slots() && count < ids.length; at++) {
-            Member member = roster.at(at);
-            if (member != null && member.status().live()) {
-                ids[count++] = member.id();
-            }
-        }
-        return Ids.of(Arrays.copyOf(ids, count));
-    }
 
     /**
      * Returns the members of a unit, which are the leaders of its groups. Includes the unit's nodes, because a new
@@ -39,24 +22,37 @@ final class GroupMembers {
      * @param isNew whether it recently became the unit's leader
      */
     static Ids ofUnit(int level, long self, KnownTree tree, @Nullable LocalGroup membership, boolean isNew) {
-        Set<Long> ids = new LinkedHashSet<>();
-        ids.add(self);
+        long[] ids = new long[Ids.MAX];
+        int size = add(ids, 0, self);
         Directory directory = tree.directory(level);
         for (int i = 0; directory != null && i < directory.size(); i++) {
-            Contact leader = directory.at(i).node(0);
-            if (leader != null) {
-                ids.add(leader.id());
-            }
+            size = add(ids, size, directory.leaderAt(i));
         }
         Descriptor unit = membership == null || membership.leads() ? null : tree.unit(level);
-        if (unit != null) {
-            unit.nodes().forEach(node -> ids.add(node.id()));
+        for (int i = 0; unit != null && i < unit.nodes().size(); i++) {
+            size = add(ids, size, unit.nodes().get(i).id());
         }
-        if (membership != null && isNew) {
-            Ids voters = membership.election().configuration().members();
-            Arrays.stream(voters.toArray()).forEach(ids::add);
+        Ids voters = membership != null && isNew
+                ? membership.election().configuration().members()
+                : Ids.NONE;
+        for (int i = 0; i < voters.size(); i++) {
+            size = add(ids, size, voters.at(i));
         }
-        return Ids.of(ids.stream().mapToLong(Long::longValue).limit(Ids.MAX).toArray());
+        return Ids.of(Arrays.copyOf(ids, size));
+    }
+
+    /** Appends an id, unless it is 0, already there, or there is no room. Returns the new size. */
+    private static int add(long[] ids, int size, long id) {
+        for (int i = 0; i < size; i++) {
+            if (ids[i] == id) {
+                return size;
+            }
+        }
+        if (id == 0 || size == ids.length) {
+            return size;
+        }
+        ids[size] = id;
+        return size + 1;
     }
 
     /**

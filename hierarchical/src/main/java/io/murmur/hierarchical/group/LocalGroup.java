@@ -25,7 +25,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
-import io.murmur.protocol.wire.Message;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -42,8 +41,7 @@ public final class LocalGroup implements ElectionHost {
     /** Divides the orphan timeout for a member that is not a voter. */
     private static final int NON_VOTER_DIVISOR = 3;
 
-    private final int level;
-    private final long group;
+    private final byte level;
     private final Election election;
     private final long replaced;
     private long enteredNanos;
@@ -90,8 +88,7 @@ public final class LocalGroup implements ElectionHost {
             LocalGroups groups,
             ElectionSettings settings,
             int priority) {
-        this.level = level;
-        this.group = group;
+        this.level = (byte) level;
         this.replaced = replaced;
         this.enteredNanos = local.nowNanos();
         this.local = local;
@@ -111,7 +108,7 @@ public final class LocalGroup implements ElectionHost {
     }
 
     public long group() {
-        return group;
+        return election.group();
     }
 
     public Election election() {
@@ -157,6 +154,9 @@ public final class LocalGroup implements ElectionHost {
     /** Adopts the outcome of the first election, as a member that entered long ago. */
     public void assume(ElectedTerm outcome) {
         enteredNanos = 0;
+        if (addresses != null) {
+            addresses.assumeKnown();
+        }
         election.assume(local.nowNanos(), outcome);
     }
 
@@ -173,7 +173,7 @@ public final class LocalGroup implements ElectionHost {
     }
 
     private long generation() {
-        return (group & 0xFFFF) << GENERATION_SHIFT;
+        return (group() & 0xFFFF) << GENERATION_SHIFT;
     }
 
     /** Returns whether this agent is the leader. It may act for the group only while {@link #acts} is true. */
@@ -213,7 +213,7 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the number of voters that hold no seat. A new leader has yet to hear from some of these members. */
     public int impliedMembers() {
         Configuration voters = election.configuration();
-        long seats = Arrays.stream(groups.seatHolders(group).toArray())
+        long seats = Arrays.stream(groups.seatHolders(group()).toArray())
                 .filter(voters::contains)
                 .count();
         return voters.members().size() - (int) seats;
@@ -232,8 +232,7 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the leader, or null if it is unknown, is this agent, or has no known address. */
     public @Nullable Contact leader() {
         long leader = election.leader();
-        Address address =
-                leader == 0 || leader == local.id() ? null : groups.addresses().find(level, leader);
+        Address address = leader == 0 || leader == local.id() ? null : groups.addressOf(level, leader);
         return address == null ? null : new Contact(leader, address);
     }
 
@@ -262,7 +261,7 @@ public final class LocalGroup implements ElectionHost {
 
     /** Returns the election's term as a term of the swarm, which it is while this group is the top. */
     public SwarmTerm swarmTerm() {
-        return new SwarmTerm(group, election.term());
+        return new SwarmTerm(group(), election.term());
     }
 
     /**
@@ -277,54 +276,43 @@ public final class LocalGroup implements ElectionHost {
     /** Sends an election message. A unit has no roster, so relayable messages also carry members' addresses. */
     @Override
     public boolean send(long to, ElectionMessage message) {
-        return send(to, message, List.of(wrap(message)));
+        return transmit(to, message, null);
     }
 
     /** The signature precedes the message in a datagram of its own if a large configuration leaves no room. */
     @Override
     public boolean send(long to, ElectionMessage message, ElectionMessage.Signature signature) {
-        List<Message.Extension> both = List.of(wrap(signature), wrap(message));
-        return bytes(both) <= TreeCodec.DATAGRAM_BYTES
-                ? send(to, message, both)
+        return bytes(signature) + bytes(message) <= TreeCodec.DATAGRAM_BYTES
+                ? transmit(to, message, signature)
                 : send(to, signature) && send(to, message);
     }
 
-    private static Message.Extension wrap(ElectionMessage message) {
-        return new Message.Extension(Bytes.of(ElectionWriter.write(message)));
+    private static int bytes(@Nullable ElectionMessage message) {
+        return message == null ? 0 : TreeCodec.EXTENSION_BYTES + ElectionWriter.length(message);
     }
 
-    private static int bytes(List<Message.Extension> extensions) {
-        int bytes = 0;
-        for (Message.Extension extension : extensions) {
-            bytes += TreeCodec.EXTENSION_BYTES + extension.body().length();
-        }
-        return bytes;
-    }
-
-    private boolean send(long to, ElectionMessage message, List<Message.Extension> extensions) {
-        Address address = groups.addresses().find(level, to);
+    private boolean transmit(long to, ElectionMessage message, ElectionMessage.@Nullable Signature signature) {
+        Address address = groups.addressOf(level, to);
         if (address == null) {
             return true; // treated as packet loss; the leader contacts members that relays miss
         }
         DatagramWriter datagram = local.open(address);
         if (addresses != null && message instanceof ElectionMessage.Relayable circular) {
             int space = datagram.remaining()
-                    - bytes(extensions)
+                    - bytes(signature)
+                    - bytes(message)
                     - TreeCodec.EXTENSION_BYTES
                     - TreeMessage.ADDRESS_LIST_BYTES;
             writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
-        for (Message.Extension extension : extensions) {
-            if (!datagram.write(extension)) {
-                return false;
-            }
-        }
-        return local.sendUrgent(address, datagram);
+        return (signature == null || ElectionWriter.append(signature, datagram))
+                && ElectionWriter.append(message, datagram)
+                && local.sendUrgent(address, datagram);
     }
 
     private void writeAddresses(List<Contact> members, DatagramWriter datagram) {
         if (!members.isEmpty()) {
-            datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group, members)));
+            datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group(), members)));
         }
     }
 
@@ -369,12 +357,12 @@ public final class LocalGroup implements ElectionHost {
 
     @Override
     public boolean persist(long term, long vote) {
-        return groups.store().persist(group, term, vote);
+        return groups.store().persist(group(), term, vote);
     }
 
     @Override
     public boolean persist(Configuration configuration) {
-        boolean kept = groups.store().persist(group, configuration);
+        boolean kept = groups.store().persist(group(), configuration);
         if (kept && addresses != null) {
             addresses.setMembers(configuration.members(), local.nowNanos());
         }
@@ -395,6 +383,11 @@ public final class LocalGroup implements ElectionHost {
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }
-        local.observe(new TreeEvent.Elected(level, group, event));
+        boolean reports =
+                event instanceof ElectionEvent.LeaseAcquired || (level > 0 && event instanceof ElectionEvent.Followed);
+        if (reports && replaced != 0) {
+            groups.expedite();
+        }
+        local.observe(new TreeEvent.Elected(level, group(), event));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.group;
 
+import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.tree.Contact;
@@ -11,10 +12,13 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +31,16 @@ import org.jspecify.annotations.Nullable;
  * level-0 group, and {@link #leave} is the only way out.
  */
 public final class LocalGroups extends TreeKnowledge {
-    private final AddressBook addresses;
-    private List<LocalGroup> memberships = List.of();
+    private static final LocalGroup[] NONE = {};
+
+    private LocalGroup[] memberships = NONE;
+    private @Nullable AddressBook addresses;
     private @Nullable Absences absences;
     private @Nullable Seats seats;
     private @Nullable GroupPolls polls;
-    /** The live members of the level-0 group, cached for the roster {@link #cachedRoster}. */
-    private Ids liveMembers = Ids.NONE;
-
-    private @Nullable Roster cachedRoster;
+    private boolean expedited;
+    /** The live members of the latest roster that was read. */
+    private @Nullable LiveMembers live;
 
     /**
      * Creates the memberships of an agent that has not started.
@@ -49,13 +54,12 @@ public final class LocalGroups extends TreeKnowledge {
             ValueInterner interner,
             KnownTree tree) {
         super(local, settings, store, interner, tree);
-        this.addresses = new AddressBook(local, this);
     }
 
     /** Returns whether a lost group, or an unaccounted member of a former one, may still return. */
     public boolean hasMissing() {
         LostGroups losses = losses();
-        return (losses != null && !losses.lost().isEmpty()) || hasUnaccountedMembers();
+        return (losses != null && losses.count() > 0) || hasUnaccountedMembers();
     }
 
     /**
@@ -101,7 +105,7 @@ public final class LocalGroups extends TreeKnowledge {
     }
 
     private @Nullable ProvenMembers proven() {
-        return memberships.isEmpty() ? null : memberships.getFirst().proven();
+        return memberships.length == 0 ? null : memberships[0].proven();
     }
 
     /** Records that an agent has declared itself a member of a group. */
@@ -133,7 +137,7 @@ public final class LocalGroups extends TreeKnowledge {
 
     /** Returns the agent's membership at a level, or null. */
     public @Nullable LocalGroup at(int level) {
-        return level >= 0 && level < memberships.size() ? memberships.get(level) : null;
+        return level >= 0 && level < memberships.length ? memberships[level] : null;
     }
 
     /** Returns the agent's membership of a group, or null. */
@@ -161,20 +165,22 @@ public final class LocalGroups extends TreeKnowledge {
         return seats == null ? Ids.NONE : seats.holders(unit);
     }
 
-    boolean isInUnit() {
-        return memberships.size() > 1 || seats != null;
+    /** Returns whether the agent is a member of a unit, or may hold a seat in one. */
+    public boolean isInUnit() {
+        return memberships.length > 1 || seats != null;
     }
 
     /** Returns the highest level at which the agent is a member, or -1. */
     public int highest() {
-        return memberships.size() - 1;
+        return memberships.length - 1;
     }
 
     /** Returns the groups in which this agent holds the leader lease at {@code nowNanos}. */
     public List<Long> led(long nowNanos) {
-        List<Long> led = new ArrayList<>(0);
+        List<Long> led = List.of();
         for (LocalGroup membership : memberships) {
             if (membership.election().acts(nowNanos)) {
+                led = led.isEmpty() ? new ArrayList<>() : led;
                 led.add(membership.group());
             }
         }
@@ -187,8 +193,8 @@ public final class LocalGroups extends TreeKnowledge {
      */
     public @Nullable LocalGroup top(long orphanNanos) {
         LocalGroup led = null;
-        for (int level = 0; level < memberships.size() && memberships.get(level).leads(); level++) {
-            led = memberships.get(level);
+        for (int level = 0; level < memberships.length && memberships[level].leads(); level++) {
+            led = memberships[level];
         }
         LocalGroup above = led == null ? null : at(led.level() + 1);
         boolean orphaned = above != null && above.isOrphaned(orphanNanos);
@@ -222,8 +228,8 @@ public final class LocalGroups extends TreeKnowledge {
      */
     public void leave() {
         leaveUnits(1);
-        memberships.forEach(this::remember);
-        memberships = List.of();
+        Arrays.asList(memberships).forEach(this::remember);
+        memberships = NONE;
         store.group(0);
         Member self = local.self();
         local.changeGroup(0, Roster.of(List.of(self.with(Member.following(self.incarnation()), Status.ALIVE))));
@@ -245,13 +251,13 @@ public final class LocalGroups extends TreeKnowledge {
     private void addMembership(int level, long group, long replaced, Configuration configuration) {
         LocalGroup seat = seats == null ? null : seats.promote(group);
         LocalGroup membership = seat == null ? open(level, group, replaced, configuration) : seat;
-        List<LocalGroup> next = new ArrayList<>(memberships);
-        if (level < next.size()) {
-            remember(next.set(level, membership));
+        if (level < memberships.length) {
+            remember(memberships[level]);
+            memberships[level] = membership;
         } else {
-            next.add(membership);
+            memberships = Arrays.copyOf(memberships, memberships.length + 1);
+            memberships[highest()] = membership;
         }
-        memberships = List.copyOf(next);
         if (level == 0) {
             store.group(group);
         }
@@ -262,7 +268,7 @@ public final class LocalGroups extends TreeKnowledge {
     public void foundAbove(Descriptor unit) {
         tree(tree().upTo(unit.level() - 1).with(unit).with(Directory.empty(unit.group(), unit.level())));
         enterUnit(unit.level(), unit.group(), 0, Configuration.founding(Ids.of(local.id())));
-        new KnownTerm(local, this).raise(memberships.get(unit.level()));
+        new KnownTerm(local, this).raise(memberships[unit.level()]);
     }
 
     /** Leaves the units at {@code level} and above, and makes the group below them the top of the tree. */
@@ -273,7 +279,7 @@ public final class LocalGroups extends TreeKnowledge {
 
     /** Immediately leaves the units at {@code level} and above, transferring leadership where it leads. */
     public void leaveUnits(int level) {
-        while (memberships.size() > level) {
+        while (memberships.length > level) {
             LocalGroup membership = removeHighest();
             membership.election().leave(local.nowNanos());
             remember(membership);
@@ -287,17 +293,17 @@ public final class LocalGroups extends TreeKnowledge {
      * @param timeoutNanos the agent also leaves a unit that has been leaderless for this long
      */
     public void retire(int level, long timeoutNanos) {
-        for (int at = level; at < memberships.size(); at++) {
-            memberships.get(at).retire();
+        for (int at = level; at < memberships.length; at++) {
+            memberships[at].retire();
         }
-        while (memberships.size() > level && isDone(memberships.getLast(), timeoutNanos)) {
+        while (memberships.length > level && isDone(memberships[highest()], timeoutNanos)) {
             remember(removeHighest());
         }
     }
 
     private LocalGroup removeHighest() {
-        LocalGroup membership = memberships.getLast();
-        memberships = List.copyOf(memberships.subList(0, memberships.size() - 1));
+        LocalGroup membership = memberships[highest()];
+        memberships = Arrays.copyOf(memberships, highest());
         return membership;
     }
 
@@ -317,15 +323,18 @@ public final class LocalGroups extends TreeKnowledge {
     /** Returns the hard state of this agent's current and former elections, by group. */
     public Map<Long, HardState> hardStates() {
         Map<Long, HardState> kept = formerHardStates();
-        memberships.forEach(
-                membership -> kept.put(membership.group(), membership.election().hardState()));
+        for (LocalGroup membership : memberships) {
+            kept.put(membership.group(), membership.election().hardState());
+        }
         heldSeats().forEach(seat -> kept.put(seat.group(), seat.election().hardState()));
         return kept;
     }
 
     /** Passes the observed membership to every election. */
     public void updateMembers() {
-        memberships.forEach(this::updateMembers);
+        for (LocalGroup membership : memberships) {
+            updateMembers(membership);
+        }
         if (seats != null) {
             seats.tick();
         }
@@ -357,18 +366,15 @@ public final class LocalGroups extends TreeKnowledge {
                         membership != null && membership.isNewLeader(settings.formation())));
     }
 
-    @SuppressWarnings("ReferenceEquality") // rosters are immutable
     private Ids liveMembers() {
         ProvenMembers proven = proven();
         if (proven != null) {
             return proven.ids();
         }
-        Roster roster = local.roster();
-        if (roster != cachedRoster) {
-            liveMembers = intern(GroupMembers.ofGroup(roster));
-            cachedRoster = roster;
+        if (live == null || !live.isOf(local.roster())) {
+            live = intern(new LiveMembers(local.roster()));
         }
-        return liveMembers;
+        return live.ids(this);
     }
 
     /** Returns the number of live members that this agent observes at a level. */
@@ -407,6 +413,9 @@ public final class LocalGroups extends TreeKnowledge {
         if (membership != null) {
             if (membership.leads()) {
                 updateMembers(membership);
+                if (size(level) > settings.formation().groupMax()) {
+                    expedite();
+                }
             }
             membership.fire(token);
             ProvenMembers proven = membership.proven();
@@ -419,8 +428,36 @@ public final class LocalGroups extends TreeKnowledge {
         }
     }
 
+    /**
+     * Runs the leader's duties and the report ahead of the next tick. A split takes several such steps, and a growing
+     * tree would otherwise split again before it has listed the halves.
+     */
+    public void expedite() {
+        if (!expedited) {
+            expedited = true;
+            local.schedule(settings.intervalNanos() / 2, Timer.token(TimerKinds.EXPEDITED, 0));
+        }
+    }
+
+    /** Records that the timer of {@link #expedite} has fired. */
+    public void onExpedited() {
+        expedited = false;
+    }
+
     public AddressBook addresses() {
+        if (addresses == null) {
+            addresses = new AddressBook(local, this);
+        }
         return addresses;
+    }
+
+    /** Returns the address of a member of the group at a level, or null if it is unknown. */
+    public @Nullable Address addressOf(int level, long id) {
+        if (level > 0) {
+            return addresses().find(level, id);
+        }
+        Member peer = local.roster().find(id);
+        return peer == null ? null : peer.address();
     }
 
     /** Returns this agent's id and advertised address. */

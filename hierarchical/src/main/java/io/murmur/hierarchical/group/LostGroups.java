@@ -5,7 +5,7 @@ import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.wire.TopMessage;
 import io.murmur.protocol.host.AgentContext;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,13 +26,15 @@ public final class LostGroups {
     private final ValueInterner interner;
     private final long forgetMillis;
     /** In the order of their versions. */
-    private final List<Versioned> records = new ArrayList<>(1);
+    private final List<Loss> records = new ArrayList<>(1);
+    /** The version of each record. Every agent has a replica, so a record costs no object of its own. */
+    private long[] versions = {};
 
     private long version;
+    private int lostCount;
     private long foundNanos = Long.MIN_VALUE;
-    private List<MissingGroup> lost = List.of();
-
-    private record Versioned(Loss loss, long version) {}
+    /** Null until it is read after a change. */
+    private @Nullable List<MissingGroup> lost;
 
     LostGroups(AgentContext local, ValueInterner interner, long forgetMillis) {
         this.local = local;
@@ -42,17 +44,33 @@ public final class LostGroups {
 
     /** Returns the groups that are lost, oldest first. */
     public List<MissingGroup> lost() {
+        if (lost == null) {
+            lost = interner.intern(stream()
+                    .sorted(Comparator.comparingLong(Loss::atMillis).thenComparingLong(Loss::group))
+                    .map(Loss::asMissing)
+                    .toList());
+        }
         return lost;
+    }
+
+    /** Returns the number of groups that are lost. */
+    public int count() {
+        return lostCount;
     }
 
     /** Returns the record of a group, or null. */
     public @Nullable Loss find(long group) {
-        for (Versioned held : records) {
-            if (held.loss.group() == group) {
-                return held.loss;
+        int index = indexOf(group);
+        return index < 0 ? null : records.get(index);
+    }
+
+    private int indexOf(long group) {
+        for (int i = 0; i < records.size(); i++) {
+            if (records.get(i).group() == group) {
+                return i;
             }
         }
-        return null;
+        return -1;
     }
 
     /** Returns whether a group has left or was forgotten. */
@@ -71,7 +89,7 @@ public final class LostGroups {
 
     /** Counts the groups that were separated from this agent, or were lost since {@code sinceMillis}. */
     public int countUncertain(long sinceMillis) {
-        return (int) stream(true)
+        return (int) stream()
                 .filter(loss -> loss.state() == Loss.State.SEPARATED || loss.atMillis() >= sinceMillis)
                 .count();
     }
@@ -101,17 +119,19 @@ public final class LostGroups {
 
     /** Adopts a record unless it is superseded or expired, or is the one that would be evicted. */
     public void merge(Loss loss) {
-        Loss held = find(loss.group());
+        int index = indexOf(loss.group());
+        Loss held = index < 0 ? null : records.get(index);
         if (isExpired(loss) || (held != null && !loss.isAfter(held))) {
             return;
         }
         boolean wasLost = held != null && held.isLost();
-        records.removeIf(each -> each.loss.group() == loss.group());
+        if (held != null) {
+            remove(index);
+        }
         boolean admitted = makeRoom(loss, wasLost);
         if (admitted) {
-            records.add(new Versioned(interner.intern(loss), ++version));
+            append(interner.intern(loss));
         }
-        index();
         if (admitted && loss.isLost() && !wasLost) {
             local.observe(new TopEvent.GroupLost(loss.asMissing()));
         } else if (wasLost && !loss.isLost()) {
@@ -125,26 +145,55 @@ public final class LostGroups {
      * resolves a loss and so must be passed on.
      */
     private boolean makeRoom(Loss loss, boolean wasLost) {
-        List<Loss> alike = stream(loss.isLost()).toList();
-        if (alike.size() < (loss.isLost() ? LOST_MAX : RESOLVED_MAX)) {
+        if (loss.isLost() ? lostCount < LOST_MAX : records.size() - lostCount < RESOLVED_MAX) {
             return true;
         }
-        Loss oldest = Collections.min(alike, Comparator.comparingLong(Loss::atMillis));
-        boolean newer = wasLost || loss.atMillis() > oldest.atMillis();
+        int oldest = -1;
+        for (int i = 0; i < records.size(); i++) {
+            Loss held = records.get(i);
+            if (held.isLost() == loss.isLost()
+                    && (oldest < 0 || held.atMillis() < records.get(oldest).atMillis())) {
+                oldest = i;
+            }
+        }
+        boolean newer = wasLost || loss.atMillis() > records.get(oldest).atMillis();
         if (newer) {
-            records.removeIf(each -> each.loss.group() == oldest.group());
+            remove(oldest);
         }
         return newer;
     }
 
+    private void append(Loss loss) {
+        if (records.size() == versions.length) {
+            versions = Arrays.copyOf(versions, versions.length + 1 + versions.length / 4);
+        }
+        versions[records.size()] = ++version;
+        records.add(loss);
+        changed(loss, 1);
+    }
+
+    private void remove(int index) {
+        changed(records.remove(index), -1);
+        System.arraycopy(versions, index + 1, versions, index, records.size() - index);
+    }
+
+    private void changed(Loss loss, int by) {
+        if (loss.isLost()) {
+            lostCount += by;
+            lost = null;
+        }
+    }
+
     /** Drops the records that are older than the retention. */
     public void expire() {
-        List<MissingGroup> before = lost;
-        if (records.removeIf(each -> isExpired(each.loss))) {
-            index();
-            before.stream()
-                    .filter(missing -> find(missing.group()) == null)
-                    .forEach(missing -> local.observe(new TopEvent.GroupResolved(missing.group(), true)));
+        for (int i = records.size() - 1; i >= 0; i--) {
+            Loss held = records.get(i);
+            if (isExpired(held)) {
+                remove(i);
+                if (held.isLost()) {
+                    local.observe(new TopEvent.GroupResolved(held.group(), true));
+                }
+            }
         }
     }
 
@@ -153,29 +202,21 @@ public final class LostGroups {
         return loss.atMillis() < local.nowMillis() - forgetMillis || loss.atMillis() > local.nowMillis() + forgetMillis;
     }
 
-    private Stream<Loss> stream(boolean areLost) {
-        return records.stream().map(Versioned::loss).filter(loss -> loss.isLost() == areLost);
-    }
-
-    private void index() {
-        lost = interner.intern(stream(true)
-                .sorted(Comparator.comparingLong(Loss::atMillis).thenComparingLong(Loss::group))
-                .map(Loss::asMissing)
-                .toList());
+    /** Returns the records of the lost groups, in the order of their versions. */
+    Stream<Loss> stream() {
+        return records.stream().filter(Loss::isLost);
     }
 
     /** Returns the version of the latest record that is held, or 0. */
     public long version() {
-        return records.isEmpty() ? 0 : records.getLast().version;
+        return records.isEmpty() ? 0 : versions[records.size() - 1];
     }
 
     /** Returns the first records after a version, which must be below {@link #version}. */
     public TopMessage.Losses after(long acknowledged) {
-        List<Versioned> page = records.stream()
-                .filter(each -> each.version > acknowledged)
-                .limit(TopMessage.LOSSES_MAX)
-                .toList();
-        return new TopMessage.Losses(
-                page.getLast().version, page.stream().map(Versioned::loss).toList());
+        int index = Arrays.binarySearch(versions, 0, records.size(), acknowledged);
+        int from = index < 0 ? -index - 1 : index + 1;
+        int to = Math.min(records.size(), from + TopMessage.LOSSES_MAX);
+        return new TopMessage.Losses(versions[to - 1], List.copyOf(records.subList(from, to)));
     }
 }

@@ -58,6 +58,11 @@ final class MemberAddresses {
         untilNanos = nowNanos + PIGGYBACK_NANOS;
     }
 
+    /** Assumes that every member has the addresses of the others, so that heartbeats need not carry them. */
+    void assumeKnown() {
+        untilNanos = Long.MIN_VALUE;
+    }
+
     /** Returns as many members to piggyback on a message as fit into {@code space} bytes. */
     List<Contact> select(ElectionMessage.Relayable message, int space, long nowNanos) {
         List<Contact> contacts = new ArrayList<>();

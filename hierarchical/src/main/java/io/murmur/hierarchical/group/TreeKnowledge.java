@@ -31,6 +31,8 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     private KnownTree tree;
     private final boolean preformed;
 
+    private long reportedTo;
+
     TreeKnowledge(
             AgentContext local,
             HierarchySettings settings,
@@ -44,6 +46,10 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         this.tree = tree;
         this.preformed = tree.unit(0) != null;
         this.swarmTerm = preformed ? interner.intern(SwarmTerm.of(tree.chain().getLast())) : store.swarmTerm();
+    }
+
+    public HierarchySettings settings() {
+        return settings;
     }
 
     public KnownTree tree() {
@@ -125,6 +131,15 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
     }
 
+    /** Returns the receiver of this agent's latest report, or 0. */
+    public long reportedTo() {
+        return reportedTo;
+    }
+
+    public void reportedTo(long agent) {
+        reportedTo = agent;
+    }
+
     FormerGroups former() {
         if (former == null) {
             former = new FormerGroups();
@@ -144,6 +159,11 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     /** Returns whether an agent was the leader or a voter of one of this agent's former groups. */
     public boolean wasVoterOrLeader(long group, long agent) {
         return former != null && former.wasVoterOrLeader(group, agent);
+    }
+
+    /** Returns whether an agent was a node of one of this agent's former units. */
+    public boolean wasNode(long unit, long agent) {
+        return former != null && former.wasNode(unit, agent);
     }
 
     public ElectionStore store() {

@@ -10,9 +10,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Accounts for lost groups that will never report again, because this agent was in them when they ended. A group that
@@ -27,7 +25,7 @@ final class Witness {
 
     private final AgentContext local;
     private final ValueInterner interner;
-    private final Map<Long, Departure> departures = new LinkedHashMap<>(2);
+    private final RecentGroups<Departure> departures = new RecentGroups<>(DEPARTURES_MAX);
 
     private sealed interface Departure {}
 
@@ -54,11 +52,11 @@ final class Witness {
     }
 
     void dissolved(long group) {
-        add(group, interner.intern(new Dissolved()));
+        departures.put(group, interner.intern(new Dissolved()));
     }
 
     void leftUnit(Directory groups, boolean dissolved) {
-        add(groups.unit(), new FromUnit(local.nowMillis(), groups, dissolved));
+        departures.put(groups.unit(), new FromUnit(local.nowMillis(), groups, dissolved));
     }
 
     /** Records the departure from the level-0 group. Must be called while the roster is still that group's. */
@@ -69,15 +67,12 @@ final class Witness {
                 dead.add(member);
             }
         });
-        add(group, new FromGroup(local.nowMillis(), stillAway(voters.members()), voters.quorum(), dead));
+        departures.put(group, new FromGroup(local.nowMillis(), stillAway(voters.members()), voters.quorum(), dead));
     }
 
-    private void add(long group, Departure departure) {
-        departures.remove(group);
-        departures.put(group, departure);
-        if (departures.size() > DEPARTURES_MAX) {
-            departures.remove(departures.keySet().iterator().next());
-        }
+    /** Returns the groups and units that this agent may account for. */
+    long[] groups() {
+        return departures.groups();
     }
 
     /**

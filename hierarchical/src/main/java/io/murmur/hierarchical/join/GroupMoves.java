@@ -65,6 +65,14 @@ public final class GroupMoves {
         this.groups = groups;
     }
 
+    /** Returns whether the tick has work at an agent that has not needed this component yet. */
+    public static boolean isNeeded(AgentContext local, HierarchySettings settings, LocalGroups groups) {
+        LocalGroup membership = groups.at(0);
+        return isMisplaced(local, groups)
+                || (membership != null
+                        && membership.isOrphaned(settings.formation().orphanNanos()));
+    }
+
     public GroupFinder finder() {
         if (finder == null) {
             finder = new GroupFinder(local, groups, settings.formation(), this);
@@ -108,14 +116,14 @@ public final class GroupMoves {
 
     /** Handles the response to a probe for a nearer group, and moves there. */
     public void onReferral(TreeMessage.Referral referral, long from) {
-        List<Contact> nearer = isMisplaced() ? finder().nearer(referral, from) : List.of();
+        List<Contact> nearer = isMisplaced(local, groups) ? finder().nearer(referral, from) : List.of();
         if (!nearer.isEmpty()) {
             seek(nearer);
         }
     }
 
     /** Returns whether a nearer group may exist: this agent is a follower, and its group is mostly in another zone. */
-    private boolean isMisplaced() {
+    private static boolean isMisplaced(AgentContext local, LocalGroups groups) {
         Descriptor group = groups.tree().unit(0);
         Zone zone = local.self().zone();
         LocalGroup membership = groups.at(0);
@@ -162,7 +170,7 @@ public final class GroupMoves {
         if (finder != null) {
             finder.tick();
         }
-        if (isMisplaced()) {
+        if (isMisplaced(local, groups)) {
             finder().probe();
         }
         LocalGroup membership = groups.at(0);

@@ -1,9 +1,9 @@
 package io.murmur.hierarchical.legacy;
 
 import io.murmur.hierarchical.wire.Family;
-import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
-import io.murmur.protocol.wire.Message;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,30 +14,35 @@ import org.jspecify.annotations.Nullable;
  * @param asks whether the sender needs a response
  */
 record Hello(boolean legacyMembers, boolean asks, boolean isResponse) {
+    static final int BYTES = 2;
+
     private static final int LEGACY_MEMBERS = 1;
     private static final int ASKS = 2;
     private static final int RESPONSE = 4;
 
     /** Returns null if the body is malformed. */
-    static @Nullable Hello read(Bytes body) {
-        if (body.length() < 2) {
+    static @Nullable Hello read(DatagramReader datagram, int index) {
+        if (datagram.bodyLength(index) < BYTES) {
             return null;
         }
-        int flags = body.at(1);
+        int flags = datagram.bytes()[datagram.bodyOffset(index) + 1];
         return new Hello((flags & LEGACY_MEMBERS) != 0, (flags & ASKS) != 0, (flags & RESPONSE) != 0);
     }
 
     static boolean isIn(DatagramReader datagram) {
         for (int i = 0; i < datagram.size(); i++) {
-            if (datagram.message(i) instanceof Message.Extension(Bytes body) && body.first() == Family.LEGACY) {
+            if (datagram.kind(i) == DatagramLayout.EXTENSION && datagram.family(i) == Family.LEGACY) {
                 return true;
             }
         }
         return false;
     }
 
-    Message wrap() {
+    /** Fills a body of {@value #BYTES} bytes, unless the datagram had no room for one. */
+    void write(@Nullable ByteBuffer body) {
         int flags = (legacyMembers ? LEGACY_MEMBERS : 0) | (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0);
-        return new Message.Extension(Bytes.of(new byte[] {Family.LEGACY, (byte) flags}));
+        if (body != null) {
+            body.put((byte) Family.LEGACY).put((byte) flags);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.legacy;
 
-import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.Roles;
@@ -9,7 +8,6 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +27,12 @@ public final class LegacyDetector {
     private static final long NO_GROUP = 0;
 
     private final AgentContext local;
-    private final HierarchySettings settings;
     private final LocalGroups groups;
 
-    /** The agent that this one reports to, and its term. */
-    private long leader;
-
+    /** The term of the agent that this one reports to. */
     private long term;
+
     private Release leaderRelease = Release.UNKNOWN;
-    /** Whether this agent's group has an old member, according to its leader. */
-    private boolean legacyMembers;
     /** Null until there is any evidence of an old agent. */
     private @Nullable Findings findings;
 
@@ -54,6 +48,9 @@ public final class LegacyDetector {
         /** The old agent that last reported to this one. */
         long reporter;
 
+        /** Whether this agent's group has an old member, according to its leader. */
+        boolean legacyMembers;
+
         long reporterUntilNanos = Long.MIN_VALUE;
         long membersUntilNanos = Long.MIN_VALUE;
 
@@ -62,9 +59,8 @@ public final class LegacyDetector {
         }
     }
 
-    public LegacyDetector(AgentContext local, HierarchySettings settings, LocalGroups groups) {
+    public LegacyDetector(AgentContext local, LocalGroups groups) {
         this.local = local;
-        this.settings = settings;
         this.groups = groups;
     }
 
@@ -91,18 +87,25 @@ public final class LegacyDetector {
 
     /** Returns whether this agent's group has an old member. */
     public boolean hasLegacyMembers() {
-        return legacyMembers;
+        return findings != null && findings.legacyMembers;
     }
 
-    /** Adds this protocol's messages to the datagram of a report. */
+    /** Assumes that a leader has responded to this agent's first report, and so is of a new release. */
+    public void assumeNewLeader(LocalGroup membership) {
+        groups.reportedTo(membership.election().leader());
+        term = membership.election().term();
+        leaderRelease = Release.NEW;
+    }
+
+    /** Adds this protocol's messages to the datagram of a report, before its receiver is recorded. */
     public void annotate(LocalGroup membership, long to, DatagramWriter datagram) {
-        if (to != leader || membership.election().term() != term) {
-            leader = to;
+        if (to != groups.reportedTo() || membership.election().term() != term) {
             term = membership.election().term();
             leaderRelease = Release.UNKNOWN;
         }
         if (leaderRelease != Release.OLD) { // an old agent counts each Hello as malformed
-            datagram.write(new Hello(legacyMembers, leaderRelease == Release.UNKNOWN, false).wrap());
+            new Hello(hasLegacyMembers(), leaderRelease == Release.UNKNOWN, false)
+                    .write(datagram.extension(Hello.BYTES));
         }
         if (leaderRelease == Release.UNKNOWN) {
             datagram.write(TreeCodec.wrap(new TreeMessage.Inquiry(NO_GROUP)));
@@ -110,8 +113,8 @@ public final class LegacyDetector {
     }
 
     /** Handles a Hello. Returns false if it is malformed. */
-    public boolean receive(Bytes body, DatagramReader datagram, Reply reply) {
-        Hello hello = Hello.read(body);
+    public boolean receive(int index, DatagramReader datagram, Reply reply) {
+        Hello hello = Hello.read(datagram, index);
         if (hello == null) {
             return false;
         }
@@ -119,23 +122,23 @@ public final class LegacyDetector {
             onResponse(hello, datagram.sender());
         } else if (hello.asks() || isOutdated(hello, datagram)) {
             if (local.limiter().sent() < local.limiter().regularMax() / 2) { // the next report asks again
-                reply.add(new Hello(legacyMembers, false, true).wrap());
+                new Hello(hasLegacyMembers(), false, true).write(reply.extension(Hello.BYTES));
             }
         }
         return true;
     }
 
     private boolean isOutdated(Hello hello, DatagramReader datagram) {
-        return hello.legacyMembers() != legacyMembers && datagram.group() == local.group() && leadsGroup();
+        return hello.legacyMembers() != hasLegacyMembers() && datagram.group() == local.group() && leadsGroup();
     }
 
     private void onResponse(Hello hello, long from) {
-        if (from == leader) {
+        if (from == groups.reportedTo()) {
             leaderRelease = Release.NEW;
             if (isLedBy(groups.at(0), from)) {
-                legacyMembers = hello.legacyMembers() && mayHaveOldAgents();
-                if (legacyMembers) {
-                    var _ = findings();
+                boolean found = hello.legacyMembers() && mayHaveOldAgents();
+                if (found != hasLegacyMembers()) {
+                    findings().legacyMembers = found;
                 }
             }
         }
@@ -146,7 +149,7 @@ public final class LegacyDetector {
         if (message instanceof TreeMessage.Report report && !Hello.isIn(datagram) && mayHaveOldAgents()) {
             onOldReport(report, datagram.sender());
         } else if (message instanceof TreeMessage.Left(long group) && group == NO_GROUP) {
-            if (datagram.sender() == leader && mayHaveOldAgents()) {
+            if (datagram.sender() == groups.reportedTo() && mayHaveOldAgents()) {
                 leaderRelease = Release.OLD;
                 var _ = findings();
             }
@@ -168,7 +171,7 @@ public final class LegacyDetector {
         found.reporterUntilNanos = holdUntilNanos();
         if (report.level() == 0) {
             found.membersUntilNanos = holdUntilNanos();
-            legacyMembers = true;
+            found.legacyMembers = true;
         }
     }
 
@@ -179,15 +182,15 @@ public final class LegacyDetector {
             return;
         }
         if (leadsGroup()) {
-            legacyMembers = local.nowNanos() < found.membersUntilNanos;
+            found.legacyMembers = local.nowNanos() < found.membersUntilNanos;
         } else {
-            legacyMembers |= followsOldLeader(0);
+            found.legacyMembers |= followsOldLeader(0);
             // if this agent is elected, the finding holds until the members have reported
-            found.membersUntilNanos = legacyMembers ? holdUntilNanos() : Long.MIN_VALUE;
+            found.membersUntilNanos = found.legacyMembers ? holdUntilNanos() : Long.MIN_VALUE;
         }
         long witnessed = local.nowNanos() < found.reporterUntilNanos ? found.reporter : 0;
         for (int level = 0; level <= groups.highest(); level++) {
-            witnessed = followsOldLeader(level) ? leader : witnessed;
+            witnessed = followsOldLeader(level) ? groups.reportedTo() : witnessed;
         }
         found.marker.tick(witnessed, Math.max(0, groups.tree().top()));
     }
@@ -196,7 +199,7 @@ public final class LegacyDetector {
         LocalGroup membership = groups.at(level);
         return leaderRelease == Release.OLD
                 && membership != null
-                && isLedBy(membership, leader)
+                && isLedBy(membership, groups.reportedTo())
                 && membership.election().term() == term;
     }
 
@@ -210,13 +213,15 @@ public final class LegacyDetector {
     }
 
     private long holdUntilNanos() {
-        return local.nowNanos() + settings.formation().vanishedNanos();
+        return local.nowNanos() + groups.settings().formation().vanishedNanos();
     }
 
     private Findings findings() {
         if (findings == null) {
             findings = new Findings(new Marker(
-                    local, LegacyEvidence.Kind.OLD_RELEASE, settings.formation().reportNanos()));
+                    local,
+                    LegacyEvidence.Kind.OLD_RELEASE,
+                    groups.settings().formation().reportNanos()));
         }
         return findings;
     }

@@ -12,7 +12,6 @@ import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,35 +31,13 @@ public final class DirectorySync {
     /** Null until this agent leads a group or receives a report. */
     private @Nullable LeaderDirectory leaderDirectory;
 
-    private long reportedTo;
-
     public DirectorySync(AgentContext local, LocalGroups groups, HierarchySettings settings) {
         this.local = local;
         this.groups = groups;
         this.settings = settings;
     }
 
-    /**
-     * Returns the highest level whose directory a member replicates. A group's nodes replicate all directories up to
-     * the top.
-     */
-    int replicatedLevel(int level, long member) {
-        Descriptor group = groups.tree().unit(level);
-        boolean isNode = group != null && group.numberOf(member) >= 0;
-        return isNode ? groups.tree().top() : level;
-    }
-
-    /** Returns this agent's digest of the directories that a member replicates. */
-    long digest(int level, long member) {
-        return groups.tree().directoriesDigest(Math.max(1, level), replicatedLevel(level, member));
-    }
-
-    /** Returns a digest of the chain from a level upwards, the reach and the {@code whole} flag. */
-    long chain(int level, int reach, boolean whole) {
-        return SplitMix64.next(groups.tree().chainDigest(level)) + 2L * reach + (whole ? 1 : 0);
-    }
-
-    /** Returns the messages that carry what {@link #chain} digests, one per level. */
+    /** Returns the messages that carry what a report's {@code chain} digests, one per level. */
     public List<Message.Extension> above(int from, int reach, boolean whole) {
         KnownTree tree = groups.tree();
         List<Message.Extension> above = new ArrayList<>();
@@ -72,11 +49,6 @@ public final class DirectorySync {
             }
         }
         return above;
-    }
-
-    /** Drops the directories that this agent need not replicate. */
-    void forget(int level) {
-        groups.tree(groups.tree().knowing(replicatedLevel(level, local.id())));
     }
 
     /**
@@ -110,14 +82,9 @@ public final class DirectorySync {
     private boolean isExpected(long from, int level) {
         LocalGroup membership = groups.at(Math.min(level, Math.max(0, groups.highest())));
         return !local.host().provesSenders()
-                || from == reportedTo
+                || from == groups.reportedTo()
                 || (membership != null
                         && membership.leaderlessNanos() > settings.formation().vanishedNanos());
-    }
-
-    /** Records the receiver of this agent's latest report. */
-    void reportedTo(long agent) {
-        reportedTo = agent;
     }
 
     private boolean knowsLeader(int level) {

@@ -18,6 +18,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,8 +77,9 @@ public final class LeaderDirectory {
                 groups.tree(groups.tree().with(Directory.empty(membership.group(), membership.level())));
             }
             Descriptor below = groups.tree().unit(membership.level() - 1);
+            LocalGroup led = groups.at(membership.level() - 1);
             if (below != null) {
-                list(membership.level(), below, 0);
+                list(membership.level(), below, led == null ? 0 : led.replaced());
             }
         }
     }
@@ -116,6 +118,9 @@ public final class LeaderDirectory {
 
     /** Returns the most frequent zone. Ties go to the previous zone, then to the lowest label. */
     private static Zone mostFrequent(List<Zone> zones, Zone before) {
+        if (2 * Collections.frequency(zones, before) >= zones.size()) {
+            return before;
+        }
         Map<Zone, Integer> counts = new TreeMap<>();
         zones.forEach(zone -> counts.merge(zone, 1, Integer::sum));
         Zone most = before;
@@ -155,7 +160,7 @@ public final class LeaderDirectory {
     private void add(List<Contact> nodes, int level, Ids ids, int max) {
         for (int i = 0; i < ids.size() && nodes.size() < max; i++) {
             long id = ids.at(i);
-            Address address = groups.addresses().find(level, id);
+            Address address = groups.addressOf(level, id);
             if (address != null && nodes.stream().noneMatch(node -> node.id() == id)) {
                 nodes.add(new Contact(id, address));
             }
@@ -220,13 +225,13 @@ public final class LeaderDirectory {
      * again.
      */
     void respond(LocalGroup membership, TreeMessage.Report report, long member, int reach, boolean whole, Reply reply) {
-        if (report.chain() != directories.chain(membership.level(), reach, whole)) {
+        if (report.chain() != groups.tree().chainDigest(membership.level(), reach, whole)) {
             if (chains.tryAcquire(
                     local.limiter().regularMax() / 2 - local.limiter().sent())) {
                 directories.above(membership.level(), reach, whole).forEach(reply::add);
             }
         }
-        if (report.directories() != directories.digest(membership.level(), member)) {
+        if (report.directories() != groups.tree().replicatedDigest(membership.level(), member)) {
             if (indexes.tryAcquire()) {
                 sendIndexes(membership.level(), member, reply);
             }
@@ -235,7 +240,7 @@ public final class LeaderDirectory {
 
     /** Sends a member the index of each directory that it replicates. */
     private void sendIndexes(int from, long member, Reply reply) {
-        for (int level = Math.max(1, from); level <= directories.replicatedLevel(from, member); level++) {
+        for (int level = Math.max(1, from); level <= groups.tree().replicatedLevel(from, member); level++) {
             Directory directory = groups.tree().directory(level);
             if (directory != null) {
                 reply.add(TreeCodec.wrap(new TreeMessage.Index(level, directory.unit(), fingerprints(directory))));

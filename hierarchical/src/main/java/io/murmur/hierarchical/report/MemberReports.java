@@ -4,6 +4,7 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Summary;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,48 +15,70 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReports {
     private static final int MERGED_MAX = 32;
 
-    private final List<Child> reports = new ArrayList<>();
+    private static final int CAPACITY_STEP = 16;
+
+    // Parallel arrays in the order of arrival, because a leader holds a row for each member, and searches them often.
+
+    /** An agent at level 0, or a child group at higher levels. */
+    private long[] ids = {};
+
+    /** When the report arrived, or when the wait for it started. */
+    private long[] reportedNanos = {};
+
+    /** Null until the first report arrives. Without its time, so that most members share one summary. */
+    private @Nullable Summary[] summaries = {};
+
+    private long[] asOfMillis = {};
+    private int size;
+
     /** When each group was ordered to merge. These groups are expected to stop reporting. */
     private final Map<Long, Long> merged = new LinkedHashMap<>(0);
 
-    /** The report of an agent at level 0, or of a child group at higher levels. */
-    private static final class Child {
-        final long id;
-        /** Null until the first report arrives. */
-        @Nullable
-        Summary summary;
-        /** When the report arrived, or when the wait for it started. */
-        long reportedNanos;
-
-        Child(long id, long sinceNanos) {
-            this.id = id;
-            this.reportedNanos = sinceNanos;
-        }
-    }
-
-    private @Nullable Child find(long id) {
-        for (Child child : reports) {
-            if (child.id == id) {
-                return child;
+    private int find(long id) {
+        for (int row = 0; row < size; row++) {
+            if (ids[row] == id) {
+                return row;
             }
         }
-        return null;
+        return -1;
     }
 
-    private Child findOrAdd(long id, long nowNanos) {
-        Child child = find(id);
-        if (child == null) {
-            child = new Child(id, nowNanos);
-            reports.add(child);
+    private int findOrAdd(long id, long nowNanos) {
+        int row = find(id);
+        if (row >= 0) {
+            return row;
         }
-        return child;
+        if (size == ids.length) {
+            ids = Arrays.copyOf(ids, size + CAPACITY_STEP);
+            reportedNanos = Arrays.copyOf(reportedNanos, ids.length);
+            summaries = Arrays.copyOf(summaries, ids.length);
+            asOfMillis = Arrays.copyOf(asOfMillis, ids.length);
+        }
+        ids[size] = id;
+        reportedNanos[size] = nowNanos;
+        summaries[size] = null;
+        return size++;
     }
 
     /** Records a report. */
     public void report(long id, Summary summary, long nowNanos) {
-        Child child = findOrAdd(id, nowNanos);
-        child.summary = summary;
-        child.reportedNanos = nowNanos;
+        int row = findOrAdd(id, nowNanos);
+        Summary timeless = summary.asOf(0);
+        if (!timeless.equals(summaries[row])) {
+            summaries[row] = shared(timeless);
+        }
+        asOfMillis[row] = summary.asOfMillis();
+        reportedNanos[row] = nowNanos;
+    }
+
+    private Summary shared(Summary summary) {
+        for (int row = 0; row < size; row++) {
+            Summary known = summaries[row];
+            if (known != null && known.equals(summary)) {
+                return known;
+            }
+        }
+        return summary;
     }
 
     /** Starts the timeout for each listed group that is not tracked yet. */
@@ -67,38 +90,51 @@ public final class MemberReports {
 
     /** Returns whether a member or group has reported. */
     public boolean knows(long id) {
-        Child known = find(id);
-        return known != null && known.summary != null;
+        return reportedSince(id, Long.MIN_VALUE);
     }
 
     /** Returns whether a member or group has reported since {@code sinceNanos}. */
     public boolean reportedSince(long id, long sinceNanos) {
-        Child known = find(id);
-        return known != null && known.summary != null && known.reportedNanos >= sinceNanos;
+        int row = find(id);
+        return row >= 0 && summaries[row] != null && reportedNanos[row] >= sinceNanos;
     }
 
     /** Drops the report of a member or group, so that its silence is not noticed. */
     public void forget(long id) {
-        reports.removeIf(child -> child.id == id);
+        retain(each -> each != id);
     }
 
     void clear() {
-        reports.clear();
+        size = 0;
         merged.clear();
     }
 
     /** Retains only the reports of these members. */
     void retain(LongPredicate members) {
-        reports.removeIf(child -> !members.test(child.id));
+        int kept = 0;
+        for (int row = 0; row < size; row++) {
+            if (members.test(ids[row])) {
+                if (kept < row) {
+                    ids[kept] = ids[row];
+                    reportedNanos[kept] = reportedNanos[row];
+                    summaries[kept] = summaries[row];
+                    asOfMillis[kept] = asOfMillis[row];
+                }
+                kept++;
+            }
+        }
+        size = kept;
     }
 
     /** Removes and returns the ids that have not reported since {@code sinceNanos}. */
     List<Long> expire(long sinceNanos) {
-        List<Long> silent = reports.stream()
-                .filter(child -> child.reportedNanos < sinceNanos)
-                .map(child -> child.id)
-                .toList();
-        reports.removeIf(child -> child.reportedNanos < sinceNanos);
+        List<Long> silent = new ArrayList<>();
+        for (int row = 0; row < size; row++) {
+            if (reportedNanos[row] < sinceNanos) {
+                silent.add(ids[row]);
+            }
+        }
+        silent.forEach(this::forget);
         return silent;
     }
 
@@ -125,9 +161,10 @@ public final class MemberReports {
     /** Adds the reports of the matching members to this agent's own summary. */
     Summary sum(Summary own, LongPredicate members) {
         Summary sum = own;
-        for (Child child : reports) {
-            if (child.summary != null && members.test(child.id)) {
-                sum = sum.plus(child.summary, own.root());
+        for (int row = 0; row < size; row++) {
+            Summary summary = summaries[row];
+            if (summary != null && members.test(ids[row])) {
+                sum = sum.plus(summary.asOf(asOfMillis[row]), own.root());
             }
         }
         return sum;
@@ -138,11 +175,11 @@ public final class MemberReports {
      * including those that have yet to report.
      */
     public int size(Descriptor group) {
-        Child child = find(group.group());
-        if (child == null || child.summary == null) {
+        int row = find(group.group());
+        Summary summary = row < 0 ? null : summaries[row];
+        if (summary == null) {
             return 0;
         }
-        Summary summary = child.summary;
         return group.level() == 0 ? summary.live() : summary.groups() + summary.missing();
     }
 }

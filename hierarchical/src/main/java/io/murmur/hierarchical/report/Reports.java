@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.report;
 
-import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
@@ -18,6 +17,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,35 +28,51 @@ public final class Reports {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final AgentContext local;
-    private final HierarchySettings settings;
     private final LocalGroups groups;
-    private final DirectorySync sync;
-    private final Summaries summaries;
     private final LegacyDetector legacy;
+
+    /** Null until this agent leads a group, or its view of the tree needs an update. */
+    private @Nullable DirectorySync sync;
+
+    /** Null until this agent leads a group or answers for one. */
+    private @Nullable Summaries summaries;
     /** The highest level with a reachable leader, or -1. */
-    private int reach = -1;
+    private byte reach = -1;
     /** Whether the top leader considers every agent reachable. */
     private boolean whole;
     /** When an agent was last unreachable. Used only by the top leader. */
     private long absentNanos = NEVER;
 
-    public Reports(
-            AgentContext local,
-            HierarchySettings settings,
-            LocalGroups groups,
-            DirectorySync sync,
-            Summaries summaries) {
+    public Reports(AgentContext local, LocalGroups groups) {
         this.local = local;
-        this.settings = settings;
         this.groups = groups;
-        this.sync = sync;
-        this.summaries = summaries;
-        this.legacy = new LegacyDetector(local, settings, groups);
+        this.legacy = new LegacyDetector(local, groups);
     }
 
     /** Returns the detector that uses the reports to find agents of older releases. */
     public LegacyDetector legacy() {
         return legacy;
+    }
+
+    public DirectorySync directories() {
+        if (sync == null) {
+            sync = new DirectorySync(local, groups, groups.settings());
+        }
+        return sync;
+    }
+
+    public Summaries summaries() {
+        if (summaries == null) {
+            summaries = new Summaries(local, groups, groups.settings());
+        }
+        return summaries;
+    }
+
+    /** Drops the reports that no longer count. Runs once per report interval. */
+    public void tick() {
+        if (summaries != null) {
+            summaries.tick();
+        }
     }
 
     /** Returns the highest level with a reachable leader, or -1. */
@@ -76,48 +92,50 @@ public final class Reports {
      * hold-down period. Otherwise the flag would flap while the tree grows, or while a new leader learns of its groups.
      */
     public void leadsUpTo(int level) {
-        reach = level;
+        reach = (byte) level;
         LocalGroup membership = groups.at(level);
         boolean acts = membership != null
                 && membership.acts()
                 && level == groups.tree().top();
-        if (!acts || absentNanos == NEVER || summaries.of(level).absent()) {
+        if (!acts || absentNanos == NEVER || summaries().of(level).absent()) {
             absentNanos = local.nowNanos();
         }
-        whole = local.nowNanos() - absentNanos >= summaries.holdDownNanos();
+        whole = local.nowNanos() - absentNanos >= groups.settings().formation().holdDownNanos();
     }
 
     /** Assumes that every leader is reachable, and has been for the hold-down period. */
     public void assumeWhole() {
-        reach = groups.tree().top();
+        reach = (byte) groups.tree().top();
         whole = true;
-        absentNanos = local.nowNanos() - summaries.holdDownNanos();
+        absentNanos = local.nowNanos() - groups.settings().formation().holdDownNanos();
     }
 
     /** Reports to the leader of a group. */
     public void report(LocalGroup membership) {
         Contact leader = leader(membership);
         if (leader == null) {
-            reach = membership.level() - 1;
+            reach = (byte) (membership.level() - 1);
             absentNanos = local.nowNanos();
             return;
         }
         absentNanos = local.nowNanos();
-        reach = cappedReach(membership, Math.max(reach, membership.level()));
-        Summary summary = membership.level() == 0 ? summaries.own() : summaries.of(membership.level() - 1);
-        sync.forget(membership.level());
-        sync.reportedTo(leader.id());
-        TreeMessage report = new TreeMessage.Report(
+        reach = (byte) cappedReach(membership, Math.max(reach, membership.level()));
+        Summary summary = membership.level() == 0
+                ? Summaries.own(local, groups)
+                : summaries().of(membership.level() - 1);
+        groups.tree(groups.tree().knowing(groups.tree().replicatedLevel(membership.level(), local.id())));
+        TreeMessage.Report report = new TreeMessage.Report(
                 membership.level(),
                 membership.group(),
                 replaced(membership.level()),
                 membership.level() == 0 ? null : groups.tree().unit(membership.level() - 1),
                 summary,
-                sync.chain(membership.level(), reach, whole),
-                sync.digest(membership.level(), local.id()));
+                groups.tree().chainDigest(membership.level(), reach, whole),
+                groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
         legacy.annotate(membership, leader.id(), datagram);
-        datagram.write(TreeCodec.wrap(report));
+        groups.reportedTo(leader.id());
+        TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
     }
 
@@ -141,7 +159,8 @@ public final class Reports {
      */
     private @Nullable Contact leader(LocalGroup membership) {
         Contact leader = membership.leader();
-        boolean late = membership.leaderlessNanos() > 2 * settings.formation().reportNanos();
+        boolean late =
+                membership.leaderlessNanos() > 2 * groups.settings().formation().reportNanos();
         if (!late && (leader != null || membership.election().votes())) {
             return leader;
         }
@@ -177,9 +196,9 @@ public final class Reports {
         if (membership.leads()) {
             record(report, from);
         } else if (local.lifecycle().leaving()) {
-            sync.leaderDirectory().nameLeader(membership);
+            directories().leaderDirectory().nameLeader(membership);
         }
-        sync.leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
+        directories().leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
         return null;
     }
 
@@ -187,16 +206,16 @@ public final class Reports {
     public void record(TreeMessage.Report report, long from) {
         LocalGroup membership = groups.of(report.group());
         Descriptor self = report.self();
-        ReportChecks checks = new ReportChecks(local, groups, summaries);
+        ReportChecks checks = new ReportChecks(local, groups, summaries());
         if (membership == null || !membership.leads() || (self != null && !checks.accepts(report, self, from))) {
             return;
         }
-        Summary clamped = groups.intern(report.summary().clampedTo(local.nowMillis()));
-        summaries.reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
+        Summary clamped = report.summary().clampedTo(local.nowMillis());
+        summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
         if (self == null) {
             groups.heardFrom(from, report.group());
         } else {
-            sync.leaderDirectory().list(report.level(), self, checks.replaced(report, from));
+            directories().leaderDirectory().list(report.level(), self, checks.replaced(report, from));
         }
     }
 
@@ -225,17 +244,26 @@ public final class Reports {
 
     /** Applies a leader's update about the units above. */
     public void onAbove(TreeMessage.Above above, long from, Reply reply) {
-        if (sync.above(above, from, reply)) {
-            reach = above.reach();
+        Descriptor before = groups.tree().unit(above.unit().level());
+        if (directories().above(above, from, reply)) {
+            reach = (byte) above.reach();
             whole = above.whole();
             Descriptor unit = above.unit();
             LocalGroup membership = groups.of(unit.group());
             if (membership != null && above.reach() >= unit.level()) {
                 membership.confirmLeader();
             }
+            if (membership != null && unit.level() > 0 && !membership.isLed() && hasNewLeader(before)) {
+                groups.expedite();
+            }
             if (unit.level() == above.height()) {
                 new KnownTerm(local, groups).observe(SwarmTerm.of(unit));
             }
         }
+    }
+
+    private boolean hasNewLeader(@Nullable Descriptor before) {
+        Descriptor now = before == null ? null : groups.tree().unit(before.level());
+        return before != null && now != null && !Objects.equals(before.node(0), now.node(0));
     }
 }

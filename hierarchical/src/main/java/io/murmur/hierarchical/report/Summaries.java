@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Summaries {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** A lost group counts as missing for this multiple of the {@code vanished} timeout. */
-    private static final int MISSED_TIMES = 6;
-
     /** A group is responsive if it reported within this many intervals, which tolerates one lost report. */
     private static final int LATE_REPORTS = 2;
 
@@ -52,7 +49,7 @@ public final class Summaries {
     }
 
     /** Returns the summary of this agent alone. */
-    Summary own() {
+    static Summary own(AgentContext local, LocalGroups groups) {
         long root = local.root(Scope.SWARM).prefix();
         int load = Summary.LOAD_MAX * local.limiter().load() / SendLimiter.LOAD_MAX;
         return new Summary(1, 0, 0, root, 1, load, local.nowMillis(), groups.hasMissing());
@@ -72,7 +69,8 @@ public final class Summaries {
         if (losses == null || level != groups.tree().top()) {
             return summary;
         }
-        int uncertain = losses.countUncertain(local.nowMillis() - holdDownNanos() / NANOS_PER_MILLI);
+        int uncertain =
+                losses.countUncertain(local.nowMillis() - settings.formation().holdDownNanos() / NANOS_PER_MILLI);
         int missing = Math.max(uncertain, groups.absences().isReuniting() ? 1 : 0);
         return summary.plusMissing(Math.max(0, missing - summary.missing()));
     }
@@ -82,7 +80,7 @@ public final class Summaries {
      * as a holder.
      */
     private Summary group() {
-        Summary own = own();
+        Summary own = own(local, groups);
         Summary reported = reports(0).sum(own, id -> id != local.id() && isLive(id));
         int live = local.roster().live();
         return new Summary(
@@ -140,17 +138,12 @@ public final class Summaries {
 
     /** Counts the groups that were lost recently enough to count as missing. */
     private int vanished(@Nullable Directory directory) {
-        long sinceMillis = local.nowMillis() - holdDownNanos() / NANOS_PER_MILLI;
+        long sinceMillis = local.nowMillis() - settings.formation().holdDownNanos() / NANOS_PER_MILLI;
         return directory == null
                 ? 0
                 : (int) directory.absent().stream()
                         .filter(missing -> missing.sinceMillis() >= sinceMillis)
                         .count();
-    }
-
-    /** Returns the hold-down period for conclusions that a leader draws from a member's silence. */
-    long holdDownNanos() {
-        return MISSED_TIMES * settings.formation().vanishedNanos();
     }
 
     private boolean isLive(long id) {
@@ -175,7 +168,8 @@ public final class Summaries {
 
     /** Returns whether a group was recently ordered to merge, which explains its silence. */
     public boolean merged(int level, long group) {
-        return reports(level).merged(group, local.nowNanos() - holdDownNanos());
+        return reports(level)
+                .merged(group, local.nowNanos() - settings.formation().holdDownNanos());
     }
 
     /** Drops the reports for groups that this agent does not lead, and from members that are not live. */

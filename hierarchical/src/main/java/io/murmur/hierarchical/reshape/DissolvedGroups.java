@@ -1,14 +1,13 @@
 package io.murmur.hierarchical.reshape;
 
+import io.murmur.hierarchical.group.RecentGroups;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.Reply;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Retains the orders that dissolved recent groups, to redirect agents that still use their ids. */
@@ -20,7 +19,7 @@ final class DissolvedGroups {
     private static final int FOLLOWED_MAX = 5;
 
     private final ValueInterner interner;
-    private Map<Long, List<TreeMessage>> dissolved = Collections.emptyMap();
+    private final RecentGroups<List<TreeMessage>> dissolved = new RecentGroups<>(RETAINED_MAX);
 
     /**
      * Starts empty.
@@ -33,11 +32,11 @@ final class DissolvedGroups {
 
     /** Records an order that dissolved a group. */
     void remember(long group, TreeMessage order) {
-        List<TreeMessage> known = dissolved.getOrDefault(group, List.of());
+        List<TreeMessage> known = orders(group);
         if (known.isEmpty() || (listsFounders(order) && known.size() < FORMS_MAX && !known.contains(order))) {
             List<TreeMessage> more = new ArrayList<>(known);
             more.add(interner.intern(order));
-            put(group, List.copyOf(more));
+            dissolved.put(group, List.copyOf(more));
         }
     }
 
@@ -47,25 +46,19 @@ final class DissolvedGroups {
                 && founding.founders().size() > 0;
     }
 
-    private void put(long group, List<TreeMessage> orders) {
-        if (dissolved.isEmpty()) {
-            dissolved = new LinkedHashMap<>();
-        }
-        dissolved.put(group, orders);
-        if (dissolved.size() > RETAINED_MAX) {
-            dissolved.remove(dissolved.keySet().iterator().next());
-        }
+    private List<TreeMessage> orders(long group) {
+        return Objects.requireNonNullElse(dissolved.get(group), List.of());
     }
 
     /** Returns a split order for either half of a group, or null. */
     TreeMessage.@Nullable Split split(long group) {
-        List<TreeMessage> known = dissolved.getOrDefault(group, List.of());
+        List<TreeMessage> known = orders(group);
         return !known.isEmpty() && known.getFirst() instanceof TreeMessage.Split order ? order : null;
     }
 
     /** Returns whether a group is known to be dissolved. */
     boolean contains(long group) {
-        return dissolved.containsKey(group);
+        return dissolved.get(group) != null;
     }
 
     /**
@@ -73,6 +66,9 @@ final class DissolvedGroups {
      * Returns whether it is dissolved.
      */
     boolean redirect(long group, long agent, Reply reply) {
+        if (!contains(group)) {
+            return false;
+        }
         List<Long> followed = new ArrayList<>(List.of(group));
         for (int i = 0; i < Math.min(followed.size(), FOLLOWED_MAX); i++) {
             @Nullable List<TreeMessage> known = dissolved.get(followed.get(i));
@@ -82,7 +78,7 @@ final class DissolvedGroups {
                 followed.addAll(successors(order));
             }
         }
-        return dissolved.containsKey(group);
+        return true;
     }
 
     private static List<Long> successors(TreeMessage order) {

@@ -92,9 +92,10 @@ final class GroupSplit {
     private Half half(Side side, List<Contact> members) {
         long turn = 2 * membership.election().term() + (side.upper() ? 1 : 0);
         Contact first = first(members);
-        List<Contact> nodes = Stream.concat(
-                        Stream.of(first),
-                        members.stream().filter(member -> member.id() != first.id() && knowsPeers(member)))
+        Stream<Contact> others = members.stream()
+                .filter(member -> member.id() != first.id())
+                .sorted(Comparator.comparing(member -> !knowsPeers(member)));
+        List<Contact> nodes = Stream.concat(Stream.of(first), others)
                 .limit(Descriptor.BRIEF_NODES)
                 .toList();
         return new Half(SplitMix64.next(membership.group() + SplitMix64.next(turn)) | 1, nodes);
@@ -128,7 +129,7 @@ final class GroupSplit {
                 List.of());
     }
 
-    /** Chooses a half's initial leader: this agent, else the first deputy in that half, else its first member. */
+    /** Chooses a half's initial leader: this agent, else a deputy, else a voter, else the half's first member. */
     private Contact first(List<Contact> members) {
         LongStream named = LongStream.concat(
                 LongStream.of(groups.self().id()),
@@ -136,6 +137,7 @@ final class GroupSplit {
         return named.boxed()
                 .flatMap(id -> members.stream().filter(member -> member.id() == id))
                 .findFirst()
+                .or(() -> members.stream().filter(this::knowsPeers).findFirst())
                 .orElseGet(members::getFirst);
     }
 

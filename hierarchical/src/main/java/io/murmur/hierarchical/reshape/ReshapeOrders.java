@@ -121,6 +121,7 @@ public final class ReshapeOrders {
             groups.enter(founded, peers(order.side()), order.group(), initial);
         } else {
             groups.enterUnit(level, founded, order.group(), initial);
+            groups.expedite();
         }
         Objects.requireNonNull(groups.at(level)).setSibling(order.other().group());
         local.observe(new TreeEvent.Regrouped(level, order.group(), founded));

@@ -162,7 +162,11 @@ public final class SenderChecks {
     /** Returns why an address list is rejected, or null. */
     public TreeEvent.@Nullable Reason validate(TreeMessage.AddressList addresses, long from) {
         LocalGroup membership = groups.electing(addresses.unit());
-        return validate(membership == null || membership.level() == 0 ? null : membership, from);
+        if (membership == null || membership.level() == 0) {
+            return TreeEvent.Reason.FOREIGN_GROUP;
+        }
+        // a founder that had no vote in the unit that split knows its leader only as a node
+        return groups.wasNode(membership.replaced(), from) ? null : validate(membership, from);
     }
 
     private @Nullable LocalGroup at(long group, int level) {

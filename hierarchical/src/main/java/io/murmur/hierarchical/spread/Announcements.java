@@ -7,16 +7,13 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.random.SplitMix64;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +44,13 @@ final class Announcements {
     private final int timer;
     private final Budget budget;
     private final UpdateRate rate;
-    private List<Announcement> open = List.of();
+
+    /** Oldest first. Not a list, which would double the memory of the single one that nearly every agent has. */
+    private Announcement[] open = new Announcement[1];
+
+    private int size;
     private int losslessRounds;
-    private long turn;
+    private int turn;
     private boolean scheduled;
 
     private static final class Announcement {
@@ -67,7 +68,7 @@ final class Announcements {
     }
 
     /** The entries of one time slot in one round, which all have the same recipients. */
-    private record Route(long slot, int round) {
+    private record Route(long slot, int round, List<Entry> entries) {
         long seed(int salt) {
             return SplitMix64.next(slot + salt) >>> 1;
         }
@@ -96,11 +97,11 @@ final class Announcements {
 
     /** Returns whether there is capacity for another entry. */
     boolean ready() {
-        return open.size() < settings.announcedMax();
+        return size < settings.announcedMax();
     }
 
     boolean isEmpty() {
-        return open.isEmpty();
+        return size == 0;
     }
 
     /**
@@ -121,14 +122,26 @@ final class Announcements {
     }
 
     private void add(Entry entry, int delayRounds, boolean missed) {
-        if (open.isEmpty()) {
-            open = new ArrayList<>(1);
-        } else if (open.size() >= 2L * settings.announcedMax()) {
+        if (size >= 2L * settings.announcedMax()) {
             return;
         }
         int delay = rate.isStreaming() ? Math.clamp(delayRounds, 1, STREAM_DELAY_ROUNDS_MAX) : delayRounds;
-        open.add(new Announcement(entry, delay, missed));
+        if (size == open.length) {
+            open = Arrays.copyOf(open, 2 * size);
+        }
+        open[size++] = new Announcement(entry, delay, missed);
         schedule();
+    }
+
+    private void removeIf(Predicate<Announcement> done) {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (!done.test(open[i])) {
+                open[kept++] = open[i];
+            }
+        }
+        Arrays.fill(open, kept, size, null);
+        size = kept;
     }
 
     /** Records that the multicast missed this agent or a peer. */
@@ -138,18 +151,16 @@ final class Announcements {
 
     /** Runs one round. */
     void fire(long firedTurn) {
-        if (firedTurn != turn) {
+        if ((int) firedTurn != turn) {
             return;
         }
         scheduled = false;
-        open.removeIf(each -> each.round >= 0 && !isCurrent(each.entry));
+        removeIf(each -> each.round >= 0 && !isCurrent(each.entry));
         sendRound();
         int rounds = isLossless() ? 1 : settings.announcements().size();
-        open.removeIf(each -> ++each.round >= rounds);
+        removeIf(each -> ++each.round >= rounds);
         losslessRounds = rate.isStreaming() || isLossless() ? Math.min(losslessRounds + 1, LOSSLESS_ROUNDS) : 0;
-        if (open.isEmpty()) {
-            open = List.of();
-        } else {
+        if (!isEmpty()) {
             schedule();
         }
     }
@@ -167,7 +178,7 @@ final class Announcements {
             scheduled = true;
             long delayNanos =
                     rate.isStreaming() ? local.limiter().budget().intervalNanos() : settings.announcementNanos();
-            local.schedule(delayNanos, Timer.token(timer, ++turn));
+            local.schedule(delayNanos, Timer.token(timer, Integer.toUnsignedLong(++turn)));
         }
     }
 
@@ -176,70 +187,87 @@ final class Announcements {
      * the budget are left to the other announcers.
      */
     private void sendRound() {
-        Map<Address, List<Entry>> others = new LinkedHashMap<>();
-        Map<Address, List<Entry>> peers = new LinkedHashMap<>();
-        Map<Route, List<Entry>> due = new LinkedHashMap<>();
-        for (Announcement each : open) {
+        Offers others = new Offers();
+        Offers peers = new Offers();
+        List<Route> routes = new ArrayList<>(1);
+        List<Entry> missed = new ArrayList<>(0);
+        boolean anyMissed = false;
+        for (int i = 0; i < size; i++) {
+            Announcement each = open[i];
             if (each.round >= 0) {
-                due.computeIfAbsent(new Route(TimeSlot.of(each.entry), each.round), _ -> new ArrayList<>())
-                        .add(each.entry);
+                route(routes, TimeSlot.of(each.entry), each.round).entries.add(each.entry);
             }
+            if (each.missed && each.round == 0) {
+                missed.add(each.entry);
+            }
+            anyMissed |= each.missed;
         }
-        due.forEach((route, entries) -> {
-            addOtherGroups(route, entries, others);
-            addPeers(route, entries, peers);
-        });
-        List<Entry> missed = open.stream()
-                .filter(each -> each.missed && each.round == 0)
-                .map(each -> each.entry)
-                .toList();
+        for (Route route : routes) {
+            addOtherGroups(route, others);
+            addPeers(route, peers);
+        }
         if (!missed.isEmpty()) {
             addRandomNodes(missed, others);
             addRandomPeers(missed, peers);
         }
-        boolean needed = rate.isStreaming() || open.stream().anyMatch(each -> each.missed);
         if (!others.isEmpty() || !peers.isEmpty()) {
-            int contacts = offer(others, budget::maySend) + offer(peers, () -> budget.mayOffer(needed));
-            local.observe(new SpreadEvent.Announced(contacts, open.size()));
+            boolean needed = anyMissed || rate.isStreaming();
+            int contacts = others.send(local, budget::maySend) + peers.send(local, () -> budget.mayOffer(needed));
+            local.observe(new SpreadEvent.Announced(contacts, size));
         }
     }
 
+    /** Finds or adds a route. Entries mostly arrive in the order of their slots, so the search starts at the end. */
+    private static Route route(List<Route> routes, long slot, int round) {
+        for (int i = routes.size() - 1; i >= 0; i--) {
+            if (routes.get(i).slot == slot && routes.get(i).round == round) {
+                return routes.get(i);
+            }
+        }
+        routes.add(new Route(slot, round, new ArrayList<>(1)));
+        return routes.getLast();
+    }
+
     /** Adds the group members that are offered the entries of a route. */
-    private void addPeers(Route route, List<Entry> entries, Map<Address, List<Entry>> offers) {
+    private void addPeers(Route route, Offers offers) {
         Roster roster = local.roster();
         int others = roster.slots() - 1;
         int fanout = settings.announcements().get(route.round);
         int contacts = Math.min(isLossless() ? Math.min(fanout, LOSSLESS_OFFERS) : fanout, others);
-        int before = sum(settings.announcements().subList(0, route.round));
+        int before = contactsBefore(route.round);
         long seed = route.seed(0);
+        int own = roster.slotOf(local.id());
+        int stride = stride(others);
         for (int i = 0; i < contacts; i++) {
-            Member peer = peer(roster, seed % others + (long) (before + i) * stride(others));
+            Member peer = peer(roster, own, seed % others + (long) (before + i) * stride);
             if (peer != null) {
-                addOffers(offers, peer.address(), entries);
+                offers.add(peer.address(), route.entries);
             }
         }
     }
 
     /** Adds random members for some missed entries, unless the regular offers reach all of them. */
-    private void addRandomPeers(List<Entry> missed, Map<Address, List<Entry>> offers) {
-        int count = Math.min(MISSED_OFFERS, local.peers() - sum(settings.announcements()));
+    private void addRandomPeers(List<Entry> missed, Offers offers) {
+        int count = Math.min(
+                MISSED_OFFERS,
+                local.peers() - contactsBefore(settings.announcements().size()));
         for (int i = 0; i < count; i++) {
             Member peer = local.randomPeer();
             if (peer != null) {
-                offers.computeIfAbsent(peer.address(), _ -> new ArrayList<>(missed));
+                offers.addIfAbsent(peer.address(), missed);
             }
         }
     }
 
     /** If this agent is a node, adds random nodes of sibling groups at each level for some missed entries. */
-    private void addRandomNodes(List<Entry> missed, Map<Address, List<Entry>> offers) {
+    private void addRandomNodes(List<Entry> missed, Offers offers) {
         KnownTree known = tree.get();
         for (Directory directory : known.directories()) {
             Descriptor own = known.unit(directory.level() - 1);
             for (int i = 0; own != null && i < Math.min(MISSED_OFFERS, directory.size() - 1); i++) {
                 Contact other = other(directory, own, local.random().nextLong() >>> 1);
                 if (other != null) {
-                    offers.computeIfAbsent(other.address(), _ -> new ArrayList<>(missed));
+                    offers.addIfAbsent(other.address(), missed);
                 }
             }
         }
@@ -247,22 +275,24 @@ final class Announcements {
 
     /** Returns the offset between targets, chosen so that no target repeats across rounds. */
     private int stride(int others) {
-        return Math.max(1, others / Math.max(1, sum(settings.announcements())));
+        return Math.max(
+                1, others / Math.max(1, contactsBefore(settings.announcements().size())));
     }
 
-    private static int sum(List<Integer> contacts) {
-        return contacts.stream().mapToInt(Integer::intValue).sum();
-    }
-
-    private static void addOffers(Map<Address, List<Entry>> offers, Address to, List<Entry> entries) {
-        offers.computeIfAbsent(to, _ -> new ArrayList<>()).addAll(entries);
+    /** Returns the number of members that are offered an entry in the rounds before one. */
+    private int contactsBefore(int round) {
+        int sum = 0;
+        for (int i = 0; i < round; i++) {
+            sum += settings.announcements().get(i);
+        }
+        return sum;
     }
 
     /**
      * If this agent is a node, adds a node of a sibling group at each level. This repairs groups that the multicast
      * missed entirely.
      */
-    private void addOtherGroups(Route route, List<Entry> entries, Map<Address, List<Entry>> offers) {
+    private void addOtherGroups(Route route, Offers offers) {
         KnownTree known = tree.get();
         long seed = route.seed(route.round);
         for (int level = 1; level <= known.directories().size(); level++) {
@@ -270,7 +300,7 @@ final class Announcements {
             Descriptor own = known.unit(level - 1);
             Contact other = directory == null || own == null ? null : other(directory, own, seed);
             if (other != null) {
-                addOffers(offers, other.address(), entries);
+                offers.add(other.address(), route.entries);
             }
         }
     }
@@ -289,41 +319,10 @@ final class Announcements {
     }
 
     /** Returns the member at an offset from this agent in the roster, or null if that slot has no live peer. */
-    private @Nullable Member peer(Roster roster, long distance) {
+    private @Nullable Member peer(Roster roster, int own, long distance) {
         int places = roster.slots();
         int shift = 1 + (int) (distance % (places - 1));
-        Member peer = roster.at((roster.slotOf(local.id()) + shift) % places);
+        Member peer = roster.at((own + shift) % places);
         return peer != null && peer.status().live() && peer.id() != local.id() ? peer : null;
-    }
-
-    /** Sends offers while the budget lasts. Returns the number of recipients. */
-    private int offer(Map<Address, List<Entry>> offers, BooleanSupplier hasBudget) {
-        int contacts = 0;
-        for (Map.Entry<Address, List<Entry>> each : offers.entrySet()) {
-            if (hasBudget.getAsBoolean()) {
-                offer(each.getKey(), each.getValue(), hasBudget);
-                contacts++;
-            }
-        }
-        return contacts;
-    }
-
-    private void offer(Address to, List<Entry> entries, BooleanSupplier hasBudget) {
-        DatagramWriter datagram = local.open(to);
-        for (Entry entry : entries) {
-            if (!offer(datagram, entry)) {
-                local.send(to, datagram);
-                if (!hasBudget.getAsBoolean()) {
-                    return;
-                }
-                datagram = local.open(to);
-                offer(datagram, entry);
-            }
-        }
-        local.send(to, datagram);
-    }
-
-    private static boolean offer(DatagramWriter datagram, Entry entry) {
-        return datagram.offer(entry.key().prefix(), entry.version(), entry.owner());
     }
 }

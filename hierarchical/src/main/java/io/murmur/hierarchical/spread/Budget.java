@@ -39,7 +39,7 @@ final class Budget {
      * @param relayed whether they are relayed, and so may use the share reserved for responses
      */
     int payloads(boolean relayed) {
-        int available = relayed ? limiter.available() : unreserved();
+        int available = relayed ? limiter.available() : unreserved(limiter);
         return Math.min(limiter.payloadsAvailable(), available);
     }
 
@@ -50,7 +50,7 @@ final class Budget {
      * @param needed whether to offer it even so: in a stream every agent is busy, and a missed entry may have few holders
      */
     boolean mayOffer(boolean needed) {
-        int spare = needed ? redundant() : Math.min(redundant(), BUSY_DATAGRAMS - limiter.datagrams());
+        int spare = needed ? redundant(limiter) : Math.min(redundant(limiter), BUSY_DATAGRAMS - limiter.datagrams());
         return spare > Math.min(waiting, limiter.payloadsAvailable());
     }
 
@@ -61,21 +61,21 @@ final class Budget {
 
     /** Returns whether another unsolicited datagram without entries may be sent. */
     boolean maySend() {
-        return unreserved() > 0;
+        return unreserved(limiter) > 0;
     }
 
-    private int redundant() {
+    private static int redundant(SendLimiter limiter) {
         return limiter.regularMax() / REDUNDANT_DIVISOR - limiter.sent();
     }
 
-    private int unreserved() {
+    private static int unreserved(SendLimiter limiter) {
         int reserved = Math.max(0, limiter.regularMax() - limiter.budget().payloadCapacity()) / RESPONSES_DIVISOR;
         return limiter.available() - reserved;
     }
 
     /** Returns whether a requested entry, or the first fragment of a large one, may be sent. */
-    boolean mayServeEntry() {
-        return Math.min(limiter.payloadsAvailable(), unreserved()) > 1;
+    static boolean mayServeEntry(SendLimiter limiter) {
+        return Math.min(limiter.payloadsAvailable(), unreserved(limiter)) > 1;
     }
 
     /** Returns whether another response without entries may be sent. */
@@ -87,8 +87,8 @@ final class Budget {
      * Returns whether a gossip round may start. None starts beyond half of the limit, which leaves capacity for
      * responses.
      */
-    boolean mayStartRound() {
-        return redundant() > 0;
+    static boolean mayStartRound(SendLimiter limiter) {
+        return redundant(limiter) > 0;
     }
 
     /** Returns the time until the next interval. */

@@ -164,7 +164,8 @@ final class Multicast {
     void receive(SpreadMessage.Carry carry, DatagramReader datagram, Reply reply) {
         queue().acknowledge(new SpreadMessage.CarryAck(carry.number()), reply);
         int entries = 0;
-        for (Message message : datagram.messages()) {
+        for (int i = 0; i < datagram.size(); i++) {
+            Message message = datagram.kind(i) == DatagramLayout.EXTENSION ? null : datagram.message(i);
             if (message instanceof Message.Push push) {
                 entries++;
                 Entry held = local.state().get(push.entry().key());

@@ -37,14 +37,16 @@ public final class TreeDissemination implements Dissemination {
     private final SpreadSettings settings;
     private final long intervalNanos;
     private final Supplier<KnownTree> tree;
-    private final Budget budget;
     /** Null while nothing is announced. */
     private @Nullable Announcements announcements;
 
     /** Null while no offer is pending. */
     private @Nullable PendingOffers offered;
 
-    /** Null until the first update. */
+    /** Null while there are no announcements and no multicast. */
+    private @Nullable Budget budget;
+
+    /** Null while no recent update affects it. */
     private @Nullable UpdateRate rate;
 
     /** Null until the first multicast. */
@@ -62,7 +64,6 @@ public final class TreeDissemination implements Dissemination {
         this.settings = settings;
         this.intervalNanos = intervalNanos;
         this.tree = tree;
-        this.budget = new Budget(local);
     }
 
     /** Handles a multicast message. */
@@ -156,7 +157,18 @@ public final class TreeDissemination implements Dissemination {
     public void announce(long turn) {
         if (announcements != null) {
             announcements.fire(turn);
-            announcements = announcements.isEmpty() ? null : announcements;
+            if (announcements.isEmpty()) {
+                announcements = null;
+                release();
+            }
+        }
+    }
+
+    /** Drops the components that an agent needs only while updates arrive. */
+    public void release() {
+        if (announcements == null && multicast == null && rate != null && rate.isIdle()) {
+            budget = null;
+            rate = null;
         }
     }
 
@@ -186,14 +198,14 @@ public final class TreeDissemination implements Dissemination {
     /** Returns whether a gossip round may start now. */
     @Override
     public boolean allowsRound() {
-        return local.group() == 0 || budget.mayStartRound();
+        return local.group() == 0 || Budget.mayStartRound(local.limiter());
     }
 
     /** Queues a requested entry if the budget is exhausted. Returns whether it did. */
     @Override
     public boolean defersEntry(Entry entry, long requester, Address at) {
         onLoss();
-        if (local.group() == 0 || budget.mayServeEntry()) {
+        if (local.group() == 0 || Budget.mayServeEntry(local.limiter())) {
             return false;
         }
         multicast().postpone(entry, requester, at);
@@ -229,6 +241,13 @@ public final class TreeDissemination implements Dissemination {
         return top == 0 ? 2 : top + 3;
     }
 
+    private Budget budget() {
+        if (budget == null) {
+            budget = new Budget(local);
+        }
+        return budget;
+    }
+
     private UpdateRate rate() {
         if (rate == null) {
             rate = new UpdateRate(local);
@@ -245,14 +264,14 @@ public final class TreeDissemination implements Dissemination {
 
     private Announcements announcements() {
         if (announcements == null) {
-            announcements = new Announcements(local, settings, tree, budget, rate(), TimerKinds.ANNOUNCEMENTS);
+            announcements = new Announcements(local, settings, tree, budget(), rate(), TimerKinds.ANNOUNCEMENTS);
         }
         return announcements;
     }
 
     private Multicast multicast() {
         if (multicast == null) {
-            multicast = new Multicast(local, settings, tree, budget, rate(), TimerKinds.MULTICAST);
+            multicast = new Multicast(local, settings, tree, budget(), rate(), TimerKinds.MULTICAST);
         }
         return multicast;
     }

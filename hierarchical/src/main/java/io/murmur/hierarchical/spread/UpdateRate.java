@@ -97,6 +97,13 @@ final class UpdateRate {
         return backlogUntilNanos > local.nowNanos() + BACKLOG_INTERVALS * intervalNanos();
     }
 
+    /** Returns whether all estimates have run out, so that a new instance would behave alike. */
+    boolean isIdle() {
+        long bucketsNanos = Math.max(updatesUntilNanos, backlogUntilNanos);
+        long flagsNanos = Math.max(behindUntilNanos, catchingUpUntilNanos);
+        return Math.max(bucketsNanos, flagsNanos) <= local.nowNanos() && !hasJustArrived();
+    }
+
     private long intervalNanos() {
         return local.limiter().budget().intervalNanos();
     }

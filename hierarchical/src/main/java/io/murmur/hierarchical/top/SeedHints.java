@@ -34,8 +34,11 @@ public final class SeedHints {
         if (parent != null && tree.leaderLacksDirectory(reach + 1)) {
             hintNeighbour(local, parent, top, leader);
         }
+        if (seeds.isEmpty()) {
+            return;
+        }
         double agentsMin = local.roster().live() * Math.pow(Math.max(2, settings.groupMin()), reach);
-        if (seeds.isEmpty() || local.random().nextDouble() * agentsMin >= 1) {
+        if (local.random().nextDouble() * agentsMin >= 1) {
             return;
         }
         Address seed = seeds.get(local.random().nextInt(seeds.size()));

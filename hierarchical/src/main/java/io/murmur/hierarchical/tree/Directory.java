@@ -25,12 +25,19 @@ public final class Directory {
     /** The sum of the listed groups' fingerprints. */
     private final long digest;
 
+    /** The id of each group's leader, or 0, so that a search for one reads no descriptor. */
+    private final long[] leaders;
+
     private Directory(long unit, int level, Descriptor[] groups, List<MissingGroup> absent, long digest) {
         this.unit = unit;
         this.level = level;
         this.groups = groups;
         this.absent = absent;
         this.digest = digest;
+        this.leaders = new long[groups.length];
+        for (int i = 0; i < groups.length; i++) {
+            leaders[i] = groups[i].leader();
+        }
     }
 
     public static Directory empty(long unit, int level) {
@@ -67,6 +74,11 @@ public final class Directory {
         return groups[index];
     }
 
+    /** Returns the id of the leader of the group at an index, or 0. */
+    public long leaderAt(int index) {
+        return leaders[index];
+    }
+
     /** Returns a group's descriptor, or null if the group is not listed. */
     public @Nullable Descriptor find(long group) {
         int index = indexOf(group);
@@ -75,19 +87,24 @@ public final class Directory {
 
     /** Returns whether an agent leads one of the groups. */
     public boolean isLedBy(long id) {
-        for (Descriptor group : groups) {
-            if (group.numberOf(id) == 0) {
-                return true;
+        return leader(id) != null;
+    }
+
+    /** Returns an agent as the first group that it leads lists it, or null if it leads none. */
+    public @Nullable Contact leader(long id) {
+        for (int i = 0; i < leaders.length; i++) {
+            if (leaders[i] == id && id != 0) {
+                return groups[i].node(0);
             }
         }
-        return false;
+        return null;
     }
 
     /** Returns a 64-bit digest of the listed and missing groups. */
     public long digest() {
         long sum = digest;
-        for (MissingGroup absence : absent) {
-            sum += absence.fingerprint();
+        for (int i = 0; i < absent.size(); i++) {
+            sum += absent.get(i).fingerprint();
         }
         return sum;
     }

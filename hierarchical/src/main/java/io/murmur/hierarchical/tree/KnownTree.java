@@ -39,6 +39,25 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return digest;
     }
 
+    /**
+     * Returns the highest level whose directory a member of the group at a level replicates. A group's nodes replicate
+     * all directories up to the top.
+     */
+    public int replicatedLevel(int level, long member) {
+        Descriptor group = unit(level);
+        return group != null && group.numberOf(member) >= 0 ? top() : level;
+    }
+
+    /** Returns the digest of the directories that a member of the group at a level replicates. */
+    public long replicatedDigest(int level, long member) {
+        return directoriesDigest(Math.max(1, level), replicatedLevel(level, member));
+    }
+
+    /** Returns a digest of the chain from a level upwards, and of what its leaders report about it. */
+    public long chainDigest(int level, int reach, boolean whole) {
+        return SplitMix64.next(chainDigest(level)) + 2L * reach + (whole ? 1 : 0);
+    }
+
     /** Returns this view with the descriptor at the group's level replaced. Higher levels are unchanged. */
     public KnownTree with(Descriptor group) {
         List<Descriptor> changed = new ArrayList<>(chain);
@@ -88,11 +107,9 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
      */
     public @Nullable Contact member(int level, long id) {
         Directory directory = directory(level);
-        for (int i = 0; directory != null && i < directory.size(); i++) {
-            Contact leader = directory.at(i).node(0);
-            if (leader != null && leader.id() == id) {
-                return leader;
-            }
+        Contact leader = directory == null ? null : directory.leader(id);
+        if (leader != null) {
+            return leader;
         }
         Descriptor unit = unit(level);
         return unit == null ? null : unit.node(unit.numberOf(id));

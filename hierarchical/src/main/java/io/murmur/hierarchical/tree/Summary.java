@@ -71,7 +71,12 @@ public record Summary(
 
     /** Returns this summary with its time clamped to {@code nowMillis}, to allow for clock skew. */
     public Summary clampedTo(long nowMillis) {
-        return new Summary(live, groups, missing, root, holders, loads, Math.min(asOfMillis, nowMillis), absent);
+        return asOfMillis <= nowMillis ? this : asOf(nowMillis);
+    }
+
+    /** Returns this summary with another time. */
+    public Summary asOf(long millis) {
+        return new Summary(live, groups, missing, root, holders, loads, millis, absent);
     }
 
     private int holdersOf(long wanted) {

@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.wire;
 
 import io.murmur.protocol.wire.Bytes;
-import java.util.ArrayList;
+import io.murmur.protocol.wire.DatagramLayout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionReader {
     private final byte[] bytes;
     private final int end;
+    private final Ids deputies;
     private int position;
     private @Nullable DecodeError error;
 
-    private ElectionReader(byte[] bytes, int offset, int length) {
+    private ElectionReader(byte[] bytes, int offset, int length, Ids deputies) {
+        this.deputies = deputies;
         this.bytes = bytes;
         this.position = offset;
         this.end = offset + length;
@@ -20,7 +22,16 @@ public final class ElectionReader {
 
     /** Decodes exactly {@code length} bytes at {@code offset}. The range must lie within the array. */
     public static DecodeResult read(byte[] bytes, int offset, int length) {
-        return new ElectionReader(bytes, offset, length).decode();
+        return read(bytes, offset, length, Ids.NONE);
+    }
+
+    /**
+     * Decodes a message that is probably a routine heartbeat.
+     *
+     * @param deputies the receiver's known deputies, which the message shares if it lists the same
+     */
+    public static DecodeResult read(byte[] bytes, int offset, int length, Ids deputies) {
+        return new ElectionReader(bytes, offset, length, deputies).decode();
     }
 
     private DecodeResult decode() {
@@ -70,20 +81,20 @@ public final class ElectionReader {
         int round = positive();
         long leaseNanos = ranged(u64(), 1, ElectionMessage.LEASE_NANOS_MAX);
         int number = positive();
-        Ids deputies = ids(ElectionMessage.DEPUTIES_MAX);
+        Ids successors = ids(ElectionMessage.DEPUTIES_MAX);
         Electorate electorate = electorate();
-        if (deputies.size() > 0 && electorate.members().size() > 0) {
+        if (successors.size() > 0 && electorate.members().size() > 0) {
             fail(DecodeError.RANGE);
         }
         return new ElectionMessage.Heartbeat(
-                group, term, origin, slice, round, leaseNanos, number, deputies, electorate);
+                group, term, origin, slice, round, leaseNanos, number, successors, electorate);
     }
 
     private Electorate electorate() {
         Ids members = ids(Ids.MAX);
         int quorum = u8();
         if (members.isAscending() && Electorate.isValidQuorum(members.size(), quorum)) {
-            return new Electorate(members, quorum);
+            return quorum == 0 ? Electorate.NONE : new Electorate(members, quorum);
         }
         fail(DecodeError.RANGE);
         return Electorate.NONE;
@@ -91,14 +102,14 @@ public final class ElectionReader {
 
     private List<ElectionMessage.Ack> acks() {
         int size = (int) ranged(u8(), 1, Slice.SPAN);
-        List<ElectionMessage.Ack> acks = new ArrayList<>(size);
+        ElectionMessage.Ack[] acks = new ElectionMessage.Ack[size];
         int min = 0;
         for (int i = 0; i < size; i++) {
             int index = (int) ranged(u8(), min, Ids.MAX - 1);
-            acks.add(new ElectionMessage.Ack(index, priority(), flag()));
+            acks[i] = new ElectionMessage.Ack(index, priority(), flag());
             min = index + 1;
         }
-        return List.copyOf(acks);
+        return List.of(acks);
     }
 
     private Bytes signature() {
@@ -111,10 +122,10 @@ public final class ElectionReader {
 
     private Slice slice() {
         int first = u8();
-        int members = (int) number(2);
-        int lacking = (int) number(2);
+        int members = u16();
+        int lacking = u16();
         if (Slice.isSlice(first, members, lacking)) {
-            return new Slice(first, members, lacking);
+            return members == 0 ? Slice.NONE : new Slice(first, members, lacking);
         }
         fail(DecodeError.RANGE);
         return Slice.NONE;
@@ -154,6 +165,13 @@ public final class ElectionReader {
             fail(DecodeError.TRUNCATED);
             return Ids.NONE;
         }
+        if (size == 0) {
+            return Ids.NONE;
+        }
+        if (size == deputies.size() && listsDeputies()) {
+            position += Long.BYTES * size;
+            return deputies;
+        }
         long[] ids = new long[size];
         for (int i = 0; i < size; i++) {
             ids[i] = u64();
@@ -163,6 +181,15 @@ public final class ElectionReader {
             return Ids.NONE;
         }
         return Ids.of(ids);
+    }
+
+    private boolean listsDeputies() {
+        for (int i = 0; i < deputies.size(); i++) {
+            if (DatagramLayout.u64(bytes, position + Long.BYTES * i) != deputies.at(i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -178,27 +205,29 @@ public final class ElectionReader {
     }
 
     private int u8() {
-        return (int) number(1);
+        return skip(1) ? bytes[position - 1] & 0xFF : 0;
+    }
+
+    private int u16() {
+        return u8() << Byte.SIZE | u8();
     }
 
     private int i32() {
-        return (int) number(4);
+        return skip(4) ? DatagramLayout.i32(bytes, position - 4) : 0;
     }
 
     private long u64() {
-        return number(8);
+        return skip(8) ? DatagramLayout.u64(bytes, position - 8) : 0;
     }
 
-    private long number(int size) {
+    /** Advances past a field. Returns false if it is truncated. */
+    private boolean skip(int size) {
         if (end - position < size) {
             fail(DecodeError.TRUNCATED);
-            return 0;
+            return false;
         }
-        long value = 0;
-        for (int i = 0; i < size; i++) {
-            value = (value << 8) | (bytes[position++] & 0xFF);
-        }
-        return value;
+        position += size;
+        return true;
     }
 
     private void fail(DecodeError found) {

@@ -1,19 +1,25 @@
 package io.murmur.hierarchical.wire;
 
+import io.murmur.protocol.wire.DatagramWriter;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** Encodes election messages. */
 public final class ElectionWriter {
     /** The first byte of every election message. */
     public static final int VERSION = 1;
 
-    /** The size of a heartbeat without its lists, which is the largest fixed part of any message. */
-    private static final int FIXED_BYTES = 50;
+    /** The size of the fields that every message starts with, and of those that a relayable one does. */
+    private static final int HEAD_BYTES = 18;
+
+    private static final int RELAYABLE_BYTES = HEAD_BYTES + 13;
+    private static final int STAMP_BYTES = 12;
+
+    /** The size of a heartbeat without its lists. */
+    private static final int HEARTBEAT_BYTES = RELAYABLE_BYTES + 19;
 
     private static final int ACK_BYTES = 3;
     /** The maximum message size in bytes: a heartbeat with a full configuration. */
-    public static final int BYTES_MAX = FIXED_BYTES + 8 * Ids.MAX;
+    public static final int BYTES_MAX = HEARTBEAT_BYTES + 8 * Ids.MAX;
 
     static final int PRE_VOTE = 1;
     static final int PRE_VOTE_RESPONSE = 2;
@@ -33,14 +39,28 @@ public final class ElectionWriter {
 
     /** Returns the message's canonical encoding, at most {@value #BYTES_MAX} bytes. */
     public static byte[] write(ElectionMessage message) {
-        ByteBuffer to = ByteBuffer.allocate(FIXED_BYTES + listBytes(message));
+        byte[] bytes = new byte[length(message)];
+        write(message, ByteBuffer.wrap(bytes));
+        return bytes;
+    }
+
+    /** Appends the message to a datagram. Returns false if it does not fit. */
+    public static boolean append(ElectionMessage message, DatagramWriter datagram) {
+        ByteBuffer body = datagram.extension(length(message));
+        if (body != null) {
+            write(message, body);
+        }
+        return body != null;
+    }
+
+    private static void write(ElectionMessage message, ByteBuffer to) {
         switch (message) {
+            case ElectionMessage.Heartbeat heartbeat -> heartbeat(to, heartbeat);
+            case ElectionMessage.HeartbeatAck ack -> ack(to, ack);
             case ElectionMessage.PreVote request -> preVote(to, request);
             case ElectionMessage.PreVoteResponse response -> preVoteResponse(to, response);
             case ElectionMessage.Vote request -> stamp(circular(to, VOTE, request), request.stamp());
             case ElectionMessage.VoteResponse response -> voteResponse(to, response);
-            case ElectionMessage.Heartbeat heartbeat -> heartbeat(to, heartbeat);
-            case ElectionMessage.HeartbeatAck ack -> ack(to, ack);
             case ElectionMessage.Transfer transfer ->
                 circular(to, TRANSFER, transfer).putInt(transfer.number()).putLong(transfer.successor());
             case ElectionMessage.HeartbeatAcks acks -> acks(to, acks);
@@ -52,18 +72,30 @@ public final class ElectionWriter {
             case ElectionMessage.LeaderResponse response ->
                 head(to, LEADER_RESPONSE, response).putLong(response.leader());
         }
-        return Arrays.copyOf(to.array(), to.position());
     }
 
-    private static int listBytes(ElectionMessage message) {
+    /** Returns the size of the message's encoding in bytes. */
+    public static int length(ElectionMessage message) {
         return switch (message) {
             case ElectionMessage.Heartbeat heartbeat ->
-                Long.BYTES
-                        * (heartbeat.deputies().size()
-                                + heartbeat.electorate().members().size());
-            case ElectionMessage.HeartbeatAcks acks -> ACK_BYTES * acks.acks().size();
-            case ElectionMessage.Signature signature -> signature.bytes().length();
-            default -> 0;
+                HEARTBEAT_BYTES
+                        + Long.BYTES
+                                * (heartbeat.deputies().size()
+                                        + heartbeat.electorate().members().size());
+            case ElectionMessage.HeartbeatAck _ -> HEAD_BYTES + Integer.BYTES + STAMP_BYTES + 1;
+            case ElectionMessage.HeartbeatAcks acks ->
+                HEAD_BYTES + 2 * Integer.BYTES + 1 + ACK_BYTES * acks.acks().size();
+            case ElectionMessage.PreVote _ -> RELAYABLE_BYTES + Integer.BYTES + STAMP_BYTES + 1;
+            case ElectionMessage.PreVoteResponse _ -> HEAD_BYTES + Integer.BYTES + Long.BYTES + 1;
+            case ElectionMessage.Vote _ -> RELAYABLE_BYTES + STAMP_BYTES;
+            case ElectionMessage.VoteResponse _ -> HEAD_BYTES + Long.BYTES + 1;
+            case ElectionMessage.Transfer _ -> RELAYABLE_BYTES + Integer.BYTES + Long.BYTES;
+            case ElectionMessage.Removal _ -> HEAD_BYTES + Integer.BYTES;
+            case ElectionMessage.Signature signature ->
+                HEAD_BYTES + Long.BYTES + Integer.BYTES + 1 + signature.bytes().length();
+            case ElectionMessage.HeartbeatRequest _ -> HEAD_BYTES + STAMP_BYTES;
+            case ElectionMessage.LeaderRequest _ -> HEAD_BYTES;
+            case ElectionMessage.LeaderResponse _ -> HEAD_BYTES + Long.BYTES;
         };
     }
 

@@ -36,6 +36,11 @@ public record Electorate(Ids members, int quorum) {
         return members == 0 ? quorum == 0 : quorum >= majority(members) && quorum <= members;
     }
 
+    /** Returns whether the quorum is a majority of exactly these members, so that no step towards them remains. */
+    public boolean isMajorityOf(Ids wanted) {
+        return equals(of(wanted));
+    }
+
     private static int majority(int members) {
         return members / 2 + 1;
     }

@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.wire;
 
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
-import io.murmur.protocol.wire.Message;
 
 /** The message families of this kernel, identified by a message's first byte. */
 public final class Family {
@@ -43,13 +43,13 @@ public final class Family {
         return family == ELECTION || family == TREE;
     }
 
+    /** Returns whether any agent of the swarm may send messages of a family to any other. */
+    public static boolean isFromAnyAgent(int family) {
+        return family == GATHER || family == INDEX || family == CENSUS || family == VALUES;
+    }
+
     /** Returns whether a datagram contains a message of any of these families. */
     public static boolean isIn(DatagramReader datagram) {
-        for (Message message : datagram.messages()) {
-            if (message instanceof Message.Extension) {
-                return true;
-            }
-        }
-        return false;
+        return datagram.contains(DatagramLayout.EXTENSION);
     }
 }

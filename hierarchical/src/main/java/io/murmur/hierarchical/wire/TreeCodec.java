@@ -9,6 +9,7 @@ import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
 import java.nio.ByteBuffer;
@@ -26,8 +27,8 @@ public final class TreeCodec {
     /** The bytes that an extension adds to its body. */
     public static final int EXTENSION_BYTES = 3;
 
-    /** An upper bound on the size of a report without its descriptor. */
-    private static final int FIXED_BYTES = 96;
+    /** The size of a report without its descriptor, which is also an upper bound for an update about a unit. */
+    private static final int REPORT_BYTES = 73;
 
     private static final int REPORT = 1;
     private static final int ABOVE = 2;
@@ -122,31 +123,29 @@ public final class TreeCodec {
         return new Message.Extension(write(message));
     }
 
+    /** Appends a report to a datagram, if it fits. */
+    public static void append(TreeMessage.Report report, DatagramWriter datagram) {
+        ByteBuffer body = datagram.extension(length(report));
+        if (body != null) {
+            report(body.put((byte) Family.TREE).put((byte) REPORT), report);
+        }
+    }
+
+    private static int length(TreeMessage.Report report) {
+        return REPORT_BYTES + (report.self() == null ? 0 : TreeParts.bytes(report.self()));
+    }
+
     /** Returns the extensions that must share a datagram: an order's signature, if any, and the message. */
     public static List<Message> wrapSigned(TreeMessage message) {
         TreeMessage.OrderSignature signature = message instanceof TreeMessage.Order order ? order.signature() : null;
         return signature == null ? List.of(wrap(message)) : List.of(wrap(signature), wrap(message));
     }
 
-    /** Returns the signature that directly precedes an encoded order in a datagram, or null. */
-    public static TreeMessage.@Nullable OrderSignature signatureBefore(Bytes order, DatagramReader datagram) {
-        for (int i = 1; i < datagram.size(); i++) {
-            if (datagram.message(i) instanceof Message.Extension(Bytes body)
-                    && body.equals(order)
-                    && datagram.message(i - 1) instanceof Message.Extension(Bytes before)
-                    && read(before) instanceof TreeMessage.OrderSignature signature) {
-                return signature;
-            }
-        }
-        return null;
-    }
-
     /** Returns the buffer size for a message. Frequent messages get a tight bound, to save allocation. */
     private static int capacity(TreeMessage message) {
         return switch (message) {
-            case TreeMessage.Report report ->
-                FIXED_BYTES + (report.self() == null ? 0 : TreeParts.bytes(report.self()));
-            case TreeMessage.Above above -> FIXED_BYTES + TreeParts.bytes(above.unit());
+            case TreeMessage.Report report -> length(report);
+            case TreeMessage.Above above -> REPORT_BYTES + TreeParts.bytes(above.unit());
             default -> BYTES_MAX;
         };
     }
@@ -221,7 +220,28 @@ public final class TreeCodec {
 
     /** Decodes a message, or returns null if the bytes are malformed. */
     public static @Nullable TreeMessage read(Bytes bytes) {
-        RecordReader from = new RecordReader(bytes);
+        return read(new RecordReader(bytes));
+    }
+
+    /** Decodes a message of a datagram in place, or returns null. An order gets the signature that precedes it. */
+    public static @Nullable TreeMessage read(DatagramReader datagram, int index) {
+        TreeMessage message = read(reader(datagram, index));
+        return message instanceof TreeMessage.Order order ? order.signed(signatureBefore(datagram, index)) : message;
+    }
+
+    private static TreeMessage.@Nullable OrderSignature signatureBefore(DatagramReader datagram, int index) {
+        return index > 0
+                        && datagram.kind(index - 1) == DatagramLayout.EXTENSION
+                        && read(reader(datagram, index - 1)) instanceof TreeMessage.OrderSignature signature
+                ? signature
+                : null;
+    }
+
+    private static RecordReader reader(DatagramReader datagram, int index) {
+        return new RecordReader(datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index));
+    }
+
+    private static @Nullable TreeMessage read(RecordReader from) {
         try {
             TreeMessage message = from.u8() == Family.TREE ? message(from) : null;
             return from.isComplete() ? message : null;

@@ -92,7 +92,11 @@ final class TreeParts {
     }
 
     private static int bytes(List<Contact> contacts) {
-        return contacts.stream().mapToInt(TreeParts::bytes).sum();
+        int sum = 0;
+        for (Contact contact : contacts) {
+            sum += bytes(contact);
+        }
+        return sum;
     }
 
     /** Returns the encoded size of a descriptor in bytes. */

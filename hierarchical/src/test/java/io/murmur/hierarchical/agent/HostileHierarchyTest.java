@@ -218,23 +218,41 @@ class HostileHierarchyTest {
     @Test
     void acceptsAddressListsFromVotersOfTheUnitThatWasSplit() {
         Scene scene = Scene.leader();
-        scene.receive(
-                UNIT_LEADER,
-                new TreeMessage.Split(
-                        1,
-                        UNIT,
-                        9,
-                        new Side(Location.of(Swarm.member(1)), false),
-                        new Half(FOUNDED, List.of(contact(0))),
-                        Ids.of(id(0)),
-                        new Half(FOUNDED + 1, List.of(contact(1))),
-                        group(UNIT + 7, 2, UNIT_LEADER),
-                        List.of()));
+        scene.receive(UNIT_LEADER, unitSplit(UNIT, FOUNDED, 0));
         TreeMessage.AddressList addresses = new TreeMessage.AddressList(FOUNDED, List.of(contact(77)));
         scene.assertRejects(Reason.STRANGER, OUTSIDER, addresses);
         scene.rig.events(TreeEvent.class);
         scene.receive(UNIT_LEADER, addresses);
         assertEquals(List.of(), scene.rig.events(TreeEvent.class));
+    }
+
+    /** Without the addresses, such a founder cannot request votes. */
+    @Test
+    void aFounderThatNeverVotedAcceptsAddressListsFromANodeOfTheUnitThatWasSplit() {
+        int node = 40;
+        Scene scene = Scene.leader();
+        scene.receive(UNIT_LEADER, unitSplit(UNIT, FOUNDED, node));
+        scene.receive(node, unitSplit(FOUNDED, FOUNDED + 2, 0));
+        assertEquals(FOUNDED + 2, scene.group(1));
+        TreeMessage.AddressList addresses = new TreeMessage.AddressList(FOUNDED + 2, List.of(contact(77)));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, addresses);
+        scene.rig.events(TreeEvent.class);
+        scene.receive(node, addresses);
+        assertEquals(List.of(), scene.rig.events(TreeEvent.class));
+    }
+
+    /** Returns the order for agent 0's half of a unit, which has one founder. */
+    private static TreeMessage.Split unitSplit(long unit, long half, int founder) {
+        return new TreeMessage.Split(
+                1,
+                unit,
+                9,
+                new Side(Location.of(Swarm.member(1)), false),
+                new Half(half, List.of(contact(founder))),
+                Ids.of(id(founder)),
+                new Half(half + 1, List.of(contact(1))),
+                group(UNIT + 7, 2, UNIT_LEADER),
+                List.of());
     }
 
     // --- reports and responses -------------------------------------------------------------------------------------

@@ -158,7 +158,10 @@ class TotalScenarioTest {
 
     @Test
     void aReadingEndsWithItsAgentAndTextIsNotANumber() {
-        int victim = tree.leading(0).getLast();
+        int victim = tree.leading(0).stream()
+                .filter(agent -> agents.swarm.agent(agent).roster().live() > 2) // its group keeps a quorum
+                .findFirst()
+                .orElseThrow();
         int leader = tree.leader(victim, 0);
         Agent mate = agents.swarm.agent(leader);
         agents.swarm.crash(victim);

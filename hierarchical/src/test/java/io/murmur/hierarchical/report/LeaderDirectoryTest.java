@@ -13,6 +13,7 @@ import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.testing.Scene;
 import io.murmur.hierarchical.testing.TestContext;
+import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.wire.Ids;
@@ -22,10 +23,11 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How many members a leader updates about the units above per interval. Agent 0's send limit is 100 datagrams. */
+/** What a leader lists, and how many members it updates per interval. Agent 0's send limit is 100 datagrams. */
 class LeaderDirectoryTest {
     private static final HierarchySettings SETTINGS = HierarchySettings.lan();
     private static final long GROUP = 60;
@@ -49,7 +51,13 @@ class LeaderDirectoryTest {
 
     private void report(int member) {
         TreeMessage.Report report = new TreeMessage.Report(
-                0, GROUP, 0, null, new Summary(1, 0, 0, 0, 0, 0, 1, false), 0, sync.digest(0, Scene.id(member)));
+                0,
+                GROUP,
+                0,
+                null,
+                new Summary(1, 0, 0, 0, 0, 0, 1, false),
+                0,
+                groups.tree().replicatedDigest(0, Scene.id(member)));
         Reply reply = new Reply().reset(bench.local, Swarm.address(member), Scope.GROUP);
         sync.leaderDirectory().respond(membership, report, Scene.id(member), 1, false, reply);
         reply.flush();
@@ -58,6 +66,21 @@ class LeaderDirectoryTest {
     private void send(int datagrams) {
         IntStream.range(0, datagrams)
                 .forEach(i -> bench.local.send(Swarm.address(MEMBERS + i), new Message.Join(Swarm.member(0))));
+    }
+
+    /** No report of the leader's own half does this, and the other half may be in another unit by then. */
+    @Test
+    void unlistsThePredecessorOfItsOwnGroup() {
+        long split = 59;
+        groups.tree(tree.with(Directory.of(61, 1, List.of(group(split, 0, 0)))));
+        groups.enter(GROUP, bench.local.roster(), split, kept.configuration());
+        groups.enterUnit(1, 61, 0, kept.configuration());
+
+        sync.leaderDirectory().describe(Objects.requireNonNull(groups.at(1)));
+
+        assertEquals(
+                List.of(Directory.of(61, 1, List.of(group(GROUP, 0, 0))).digest()),
+                groups.tree().directories().stream().map(Directory::digest).toList());
     }
 
     @Test

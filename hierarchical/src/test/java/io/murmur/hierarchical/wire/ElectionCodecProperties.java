@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
@@ -39,6 +40,19 @@ class ElectionCodecProperties {
         System.arraycopy(bytes, 0, shifted, offset, bytes.length);
         assertEquals(new DecodeResult.Read(message), ElectionReader.read(shifted, offset, bytes.length));
         assertTrue(bytes.length <= ElectionWriter.BYTES_MAX);
+    }
+
+    @Example
+    void sharesTheKnownDeputiesOnlyIfAHeartbeatListsTheSame() {
+        Ids deputies = Ids.of(7, 3, 5);
+        ElectionMessage sent = new ElectionMessage.Heartbeat(1, 1, 2, Slice.NONE, 1, 1, 1, deputies, Electorate.NONE);
+        byte[] bytes = ElectionWriter.write(sent);
+        for (Ids known : List.of(deputies, Ids.of(7, 3, 6), Ids.of(3, 7, 5), Ids.of(7, 3), Ids.of(7, 3, 5, 9))) {
+            var read = (DecodeResult.Read) ElectionReader.read(bytes, 0, bytes.length, known);
+            assertEquals(sent, read.message());
+        }
+        var read = (DecodeResult.Read) ElectionReader.read(bytes, 0, bytes.length, deputies);
+        assertSame(deputies, ((ElectionMessage.Heartbeat) read.message()).deputies());
     }
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)

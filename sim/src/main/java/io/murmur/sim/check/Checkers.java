@@ -35,7 +35,8 @@ public final class Checkers {
 
     /** Runs the standard checkers. */
     public void check(ObservedSwarm view) {
-        all.forEach(checker -> checker.check(view));
+        ObservedSwarm captured = view.captured();
+        all.forEach(checker -> checker.check(captured));
     }
 
     public List<Violation> violations() {

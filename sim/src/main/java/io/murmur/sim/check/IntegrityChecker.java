@@ -30,14 +30,17 @@ public final class IntegrityChecker implements Checker {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // neighbours share one state
     public void check(ObservedSwarm view) {
         int budget = STATES_PER_ROUND;
+        State last = null;
         for (int agent = 0; agent < view.capacity() && budget > 0 && entries < ENTRIES_MAX; agent++) {
             State state = view.state(agent);
-            if (state != null && checked.add(state.root())) {
+            if (state != null && state != last && checked.add(state.root())) {
                 checkState(view, agent, state);
                 budget--;
             }
+            last = state;
         }
     }
 

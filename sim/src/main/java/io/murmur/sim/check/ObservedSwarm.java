@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A checker's read-only view of a swarm after a round. */
 public interface ObservedSwarm {
+    /** Returns a view that is faster to read repeatedly, and is valid until an agent runs again. */
+    default ObservedSwarm captured() {
+        return this;
+    }
+
     /** Returns the number of elapsed rounds. */
     long round();
 

@@ -12,12 +12,56 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exposes a simulated swarm to the checkers. An agent that is not honest has no state or roster, and sends nothing.
- *
- * @param disturbed supplies the round of the last disturbance
- */
-public record SwarmView(Swarm swarm, LongSupplier disturbed) implements ObservedSwarm {
+/** Exposes a simulated swarm to the checkers. An agent that is not honest has no state or roster, and sends nothing. */
+public sealed class SwarmView implements ObservedSwarm {
+    private final Swarm swarm;
+    private final LongSupplier disturbed;
+
+    /** @param disturbed supplies the round of the last disturbance */
+    public SwarmView(Swarm swarm, LongSupplier disturbed) {
+        this.swarm = swarm;
+        this.disturbed = disturbed;
+    }
+
+    /** Visits each agent once, on all threads. Every visit is a cache miss, which each checker would otherwise repeat. */
+    @Override
+    public ObservedSwarm captured() {
+        return new Captured(this);
+    }
+
+    private static final class Captured extends SwarmView {
+        private final @Nullable State[] states;
+        private final @Nullable Roster[] rosters;
+        private final boolean[] leaders;
+
+        Captured(SwarmView live) {
+            super(live.swarm, live.disturbed);
+            states = new State[live.capacity()];
+            rosters = new Roster[live.capacity()];
+            leaders = new boolean[live.capacity()];
+            live.swarm.inspect(agent -> {
+                states[agent] = live.state(agent);
+                rosters[agent] = live.roster(agent);
+                leaders[agent] = !live.led(agent).isEmpty();
+            });
+        }
+
+        @Override
+        public @Nullable State state(int agent) {
+            return states[agent];
+        }
+
+        @Override
+        public @Nullable Roster roster(int agent) {
+            return rosters[agent];
+        }
+
+        @Override
+        public List<Long> led(int agent) {
+            return leaders[agent] ? super.led(agent) : List.of();
+        }
+    }
+
     @Override
     public long round() {
         return swarm.age();

@@ -5,6 +5,7 @@ import io.murmur.sim.forecast.ForecastResult;
 import io.murmur.sim.forecast.Forecaster;
 import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.report.ForecastReport;
+import io.murmur.sim.report.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -41,15 +42,18 @@ final class ForecastRun {
     }
 
     /** Runs all simulations, using the same seeds for each swarm. */
-    void run(long seed, int threads) throws IOException {
+    void run(long seed, int threads, ProgressLine progress) throws IOException {
         Thread interrupted = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
+            int done = 0;
             for (Map.Entry<String, SwarmSpec> each : swarms.entrySet()) {
                 for (int run = 0; run < runs; run++) {
+                    progress.text().runs(done++, runs * swarms.size());
                     add(each.getKey(), Forecaster.of(each.getValue(), ForecastPlan.DEFAULT, seed + run, threads));
                 }
             }
+            progress.close();
             printOnce();
         } catch (UncheckedIOException failure) {
             throw failure.getCause();

@@ -1,11 +1,12 @@
 package io.murmur.sim.cli;
 
 import io.murmur.sim.report.JsonResults;
+import io.murmur.sim.report.ProgressLine;
 import io.murmur.sim.report.TraceTree;
 import io.murmur.sim.report.TracingTable;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Result;
-import io.murmur.sim.run.RunObserver;
+import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.RunIdentity;
 import io.murmur.sim.signal.SpanRecorder;
@@ -98,12 +99,15 @@ final class ReplayCommand implements Callable<Integer> {
             throw swarm.usageError("--hash " + hash + " must be 16 hexadecimal digits");
         }
         Scenario chosen = swarm.scenario(size);
-        Options options = swarm.options(swarm.seed(chosen));
+        Options options = swarm.options(swarm.seed(chosen), Options.End.QUIET);
         Window window = window(chosen);
         SpanRecorder recorder = new SpanRecorder(SPANS_MAX);
         RunIdentity identity = swarm.identity(chosen, options);
         try (SwarmSignals signals = new SwarmSignals(identity, SpanSelection.of(window), swarm.receiver(), recorder)) {
-            Result result = swarm.play(chosen, options, signals, RunObserver.NONE);
+            Result result;
+            try (ProgressLine progress = swarm.showProgress()) {
+                result = Simulation.run(swarm.withChaos(chosen, options.seed()), options, progress.text(), signals);
+            }
             return show(result, identity, window, recorder);
         }
     }

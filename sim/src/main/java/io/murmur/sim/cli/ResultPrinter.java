@@ -95,7 +95,9 @@ final class ResultPrinter {
     }
 
     private void print() {
-        ResultTable table = new ResultTable(out);
+        boolean isResumed = request.given().containsKey("from");
+        ResultTable table =
+                new ResultTable(out, isResumed ? null : request.scenario().bootstrap());
         if (request.runs() == 1) {
             table.print(results.getFirst());
         } else {

@@ -43,7 +43,7 @@ final class RumorModel {
             return "timing network";
         }
         if (scenario.bootstrap() != Bootstrap.KNOWN) {
-            return "bootstrap seeds";
+            return "bootstrap " + SwarmOptions.word(scenario.bootstrap());
         }
         if (!scenario.faults().isEmpty()) {
             return "faults";

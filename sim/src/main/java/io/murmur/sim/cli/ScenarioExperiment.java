@@ -60,6 +60,9 @@ record ScenarioExperiment(RunRequest request, Options.End end, String code, Cons
         if (result.rounds().p100() >= 0) {
             figures.put("rounds", (double) result.rounds().p100());
         }
+        if (result.nanos().p100() >= 0) {
+            figures.put("millis", result.nanos().p100() / 1e6);
+        }
         figures.put("datagrams", result.datagramsPerAgent());
         figures.put("entries", result.payloadsPerAgent());
         figures.put("bytes", result.bytesPerAgent());

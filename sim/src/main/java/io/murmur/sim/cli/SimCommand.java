@@ -3,8 +3,10 @@ package io.murmur.sim.cli;
 import io.murmur.config.text.ControlCharacters;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.program.ProgramHungException;
+import io.murmur.sim.report.ProgressLine;
 import io.murmur.sim.report.RunRequest;
 import io.murmur.sim.run.Options;
+import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.RunObserver;
 import io.murmur.sim.run.SavedRun;
@@ -101,6 +103,12 @@ public final class SimCommand implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Also writes the result as JSON.")
     @Nullable
     Path json;
+
+    @Option(
+            names = "--heap",
+            description = "Measures the heap per agent, which is printed for 10,000 agents or more. --json and --report"
+                    + " imply it, unless the scenario has operations.")
+    boolean heap;
 
     @Mixin
     SnapshotOptions snapshots = new SnapshotOptions();
@@ -232,15 +240,7 @@ public final class SimCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(interrupted);
         try (RecordingOptions recorded = records) {
             open(recorded, request);
-            for (int run = 0; run < runs; run++) {
-                long seed = swarm.seed(chosen) + run;
-                try {
-                    report.add(play(chosen, swarm.options(seed)));
-                } catch (ProgramHungException hung) {
-                    report.finish();
-                    throw hung.withReplay(request.command(seed));
-                }
-            }
+            playAll(chosen, request, report);
             boolean passed = report.finish();
             Result failed = report.failed();
             if (failed == null && shrink.file != null) {
@@ -253,6 +253,17 @@ public final class SimCommand implements Callable<Integer> {
         } finally {
             unhook(interrupted);
         }
+    }
+
+    /** Returns the options of a run, which does no more than its outputs need. */
+    private Options options(Scenario chosen, long seed) {
+        boolean isRecorded = json != null || records.any() != null || snapshots.save != null || spanSelection() != null;
+        boolean recovers = !chosen.faults().isEmpty() || swarm.chaos != null;
+        Options options = swarm.options(seed, isRecorded || recovers ? Options.End.QUIET : Options.End.HELD);
+        boolean writesResult = json != null || records.report != null;
+        // a full collection takes longer than an operation
+        boolean measures = heap || (writesResult && chosen.operations().isEmpty());
+        return measures ? options.measuringHeap() : options;
     }
 
     private void open(RecordingOptions recorded, RunRequest request) {
@@ -272,26 +283,35 @@ public final class SimCommand implements Callable<Integer> {
         }
     }
 
-    private Result play(Scenario chosen, Options options) {
+    private void playAll(Scenario chosen, RunRequest request, ResultPrinter report) {
+        long seed = swarm.seed(chosen);
+        try (ProgressLine progress = swarm.showProgress()) {
+            for (int run = 0; run < runs; run++, seed++) {
+                progress.text().runs(run, runs);
+                report.add(play(chosen, options(chosen, seed), progress.text()));
+            }
+        } catch (ProgramHungException hung) {
+            report.finish();
+            throw hung.withReplay(request.command(seed));
+        }
+    }
+
+    private Result play(Scenario chosen, Options options, Progress progress) {
         SavedRun saved = snapshots.saved();
         if (saved != null) {
             Options resumed = SnapshotOptions.options(saved, options);
-            return swarm.withProgress(progress ->
-                    Simulation.resume(saved, snapshots.next(), resumed, progress, snapshots.checkpointer()));
+            return Simulation.resume(saved, snapshots.next(), resumed, progress, snapshots.checkpointer());
         }
         SpanSelection selection = spanSelection();
-        RunObserver recorder = records.next(swarm.withChaos(chosen, options.seed()));
+        Scenario played = swarm.withChaos(chosen, options.seed());
+        RunObserver recorder = records.next(played);
         if (selection == null) {
-            return swarm.play(
-                    chosen,
-                    options,
-                    OperationTracer.disabled((first, count) -> EventSink.none()),
-                    recorder,
-                    snapshots.checkpointer());
+            OperationTracer none = OperationTracer.disabled((first, count) -> EventSink.none());
+            return Simulation.run(played, options, progress, none, recorder, snapshots.checkpointer());
         }
         try (SwarmSignals signals =
                 new SwarmSignals(swarm.identity(chosen, options), selection, swarm.receiver(), null)) {
-            return swarm.play(chosen, options, signals, recorder, snapshots.checkpointer());
+            return Simulation.run(played, options, progress, signals, recorder, snapshots.checkpointer());
         }
     }
 
@@ -315,6 +335,9 @@ public final class SimCommand implements Callable<Integer> {
         }
         if (records.any() != null || snapshots.save != null) {
             return records.any() == null ? "--save" : records.any();
+        }
+        if (heap) {
+            return "--heap";
         }
         if (swarm.chaos != null || shrink.file != null) {
             return swarm.chaos != null ? "--chaos" : "--shrink";

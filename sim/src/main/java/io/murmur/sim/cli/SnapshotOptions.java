@@ -35,6 +35,7 @@ final class SnapshotOptions {
             "--seed",
             "--threads",
             "--progress",
+            "--heap",
             "--json");
 
     @Option(names = "--save", paramLabel = "FILE", description = "Saves the swarm at the end of the run.")
@@ -137,9 +138,14 @@ final class SnapshotOptions {
         return next;
     }
 
-    /** Returns the options for resuming: the saved seed and shard size, with the requested threads and end. */
+    /** Returns the options for resuming: the saved seed and shard size, and the rest as requested. */
     static Options options(SavedRun run, Options requested) {
-        return new Options(run.head().seed(), requested.threads(), run.head().shardSize(), requested.end());
+        return new Options(
+                run.head().seed(),
+                requested.threads(),
+                run.head().shardSize(),
+                requested.end(),
+                requested.measuresHeap());
     }
 
     Checkpointer checkpointer() {

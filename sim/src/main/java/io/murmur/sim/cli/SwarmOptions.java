@@ -6,13 +6,8 @@ import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.liar.Behaviour;
 import io.murmur.sim.program.SwarmPrograms;
-import io.murmur.sim.report.ProgressBar;
-import io.murmur.sim.run.Checkpointer;
+import io.murmur.sim.report.ProgressLine;
 import io.murmur.sim.run.Options;
-import io.murmur.sim.run.Progress;
-import io.murmur.sim.run.Result;
-import io.murmur.sim.run.RunObserver;
-import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Chaos;
 import io.murmur.sim.scenario.KeyOverrides;
@@ -20,7 +15,6 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.scenario.Topology;
-import io.murmur.sim.signal.OperationTracer;
 import io.murmur.sim.signal.RunIdentity;
 import io.murmur.telemetry.export.ExportSettings;
 import java.io.Console;
@@ -65,8 +59,10 @@ final class SwarmOptions {
     @Option(
             names = "--bootstrap",
             paramLabel = "KIND",
-            description = "known (default): agents know their peers, and a tree elects its leaders first; seeds: agents"
-                    + " know a few seeds; elected: a tree that already has its leaders.")
+            description =
+                    "How the swarm starts. known (default if flat): agents know their peers and are wide awake, and"
+                            + " a tree elects its leaders first; resting: at rest, as a real swarm between writes; elected"
+                            + " (default in a tree): a resting tree; seeds: agents know a few seeds.")
     @Nullable
     Bootstrap bootstrap;
 
@@ -84,8 +80,9 @@ final class SwarmOptions {
     @Option(
             names = "--until",
             paramLabel = "END",
-            description = "When a run in a tree ends. quiet (default): no agent offers or resends the update any more;"
-                    + " held: all agents have it.")
+            description =
+                    "When a run in a tree ends. held: all agents have the update; quiet: no agent offers or resends"
+                            + " it any more. Default: quiet with faults, a sweep, tracing or an output file, else held.")
     Options.@Nullable End end;
 
     @Option(
@@ -164,7 +161,8 @@ final class SwarmOptions {
     @Option(
             names = "--progress",
             negatable = true,
-            description = "Shows a progress bar on standard error. Default: on in a terminal.")
+            description = "Shows a progress bar and the time left on standard error. Default: a bar in a terminal, and"
+                    + " otherwise a plain line every 30 s.")
     @Nullable
     Boolean progress;
 
@@ -277,19 +275,36 @@ final class SwarmOptions {
                 fanout == null ? FANOUT_DEFAULT : fanout,
                 timing == null ? TimingKind.LOCKSTEP : timing,
                 loss == null ? 0 : loss);
-        return shaped(ScenarioReader.override(update, overrides()));
+        boolean rests = word(Bootstrap.RESTING).equals(overrides().get("bootstrap")); // which needs more rounds
+        return shaped(ScenarioReader.override(rests ? update.withBootstrap(Bootstrap.RESTING) : update, overrides()));
     }
 
     /** Applies the options for the bootstrap, the topology, pair keys and liars. */
     private Scenario shaped(Scenario base) {
-        Scenario started = bootstrap == null ? base : base.withBootstrap(bootstrap);
+        Scenario started = base.withBootstrap(bootstrap(base));
         Scenario built = topology == null ? started : started.withTopology(topology);
         Scenario keyed = pairKeys == null ? built : built.withPairKeys(pairKeys);
         return liars == null && behaviour == null ? keyed : keyed.withLiars(liars, behaviour);
     }
 
+    /** Returns the start that the user chose, or else the default for the final topology and size. */
+    private Bootstrap bootstrap(Scenario base) {
+        if (bootstrap != null) {
+            return bootstrap;
+        }
+        return keySetsBootstrap()
+                ? base.bootstrap()
+                : Bootstrap.defaultFor(topology == null ? base.topology() : topology, base.agents(), base.tuning());
+    }
+
+    private boolean keySetsBootstrap() {
+        return overrides().containsKey("bootstrap") || (scenario != null && ScenarioReader.setsBootstrap(scenario));
+    }
+
     private Scenario adapted(Scenario read, @Nullable Integer agents) {
-        Scenario adapted = agents == null ? read : read.withAgents(agents);
+        // the default start depends on the size, so it must not limit it
+        Scenario adapted = keySetsBootstrap() ? read : read.withBootstrap(Bootstrap.KNOWN);
+        adapted = agents == null ? adapted : adapted.withAgents(agents);
         adapted = fanout == null ? adapted : adapted.withFanout(fanout);
         adapted = shaped(adapted);
         adapted = timing == null ? adapted : adapted.withTiming(timing);
@@ -376,9 +391,9 @@ final class SwarmOptions {
         return chaos == null ? chosen : Chaos.addTo(chosen, chaos, runSeed);
     }
 
-    /** Returns the run options for a seed. */
-    Options options(long runSeed) {
-        return new Options(runSeed, threads(), shardSize, end == null ? Options.End.QUIET : end);
+    /** Returns the run options for a seed. {@code byDefault} applies without {@code --until}. */
+    Options options(long runSeed, Options.End byDefault) {
+        return new Options(runSeed, threads(), shardSize, end == null ? byDefault : end);
     }
 
     /** Returns the identity of the run in telemetry. */
@@ -399,38 +414,18 @@ final class SwarmOptions {
         return otlp == null ? null : new ExportSettings(otlp, Map.of(), EXPORT_INTERVAL);
     }
 
-    /** Runs a scenario without saving the swarm. */
-    Result play(Scenario planned, Options options, OperationTracer tracer, RunObserver recorder) {
-        return play(planned, options, tracer, recorder, Checkpointer.none());
-    }
-
-    /** Runs a scenario, with a progress bar if enabled. */
-    Result play(
-            Scenario planned,
-            Options options,
-            OperationTracer tracer,
-            RunObserver recorder,
-            Checkpointer checkpointer) {
-        Scenario chosen = withChaos(planned, options.seed());
-        return withProgress(progress -> Simulation.run(chosen, options, progress, tracer, recorder, checkpointer));
-    }
-
-    /** Runs a long task, with a progress bar if enabled. */
-    Result withProgress(Function<Progress, Result> work) {
-        if (!showsProgress()) {
-            return work.apply(Progress.NONE);
-        }
-        ProgressBar bar = new ProgressBar(spec().commandLine().getErr());
-        try {
-            return work.apply(bar);
-        } finally {
-            bar.close();
-        }
+    /** Starts to show progress on standard error. */
+    ProgressLine showProgress() {
+        return ProgressLine.start(spec().commandLine().getErr(), progressStyle());
     }
 
     @SuppressWarnings("SystemConsoleNull") // null if standard output is not a terminal and JLine is absent
-    boolean showsProgress() {
+    private ProgressLine.Style progressStyle() {
+        if (progress != null) {
+            return progress ? ProgressLine.Style.TERMINAL : ProgressLine.Style.NONE;
+        }
         Console console = System.console();
-        return progress == null ? console != null && console.isTerminal() : progress;
+        boolean isTerminal = console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
+        return isTerminal ? ProgressLine.Style.TERMINAL : ProgressLine.Style.LOG;
     }
 }

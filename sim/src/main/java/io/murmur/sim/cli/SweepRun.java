@@ -1,5 +1,6 @@
 package io.murmur.sim.cli;
 
+import io.murmur.sim.report.ProgressLine;
 import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.sweep.Part;
 import io.murmur.sim.sweep.Sweep;
@@ -53,15 +54,9 @@ final class SweepRun {
         Thread interrupted = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
-            boolean shown = swarm.showsProgress();
-            sweep.run(file, swarm.threads(), (done, all) -> {
-                if (shown) {
-                    err.printf("\r%d of %d runs", done, all);
-                    err.flush();
-                }
-            });
-            if (shown) {
-                err.println();
+            try (ProgressLine progress = swarm.showProgress()) {
+                progress.text().runs(before, sweep.result().size());
+                sweep.run(file, swarm.threads(), progress.text()::runs);
             }
             printTable();
         } finally {

@@ -2,6 +2,7 @@ package io.murmur.sim.cli;
 
 import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.report.ForecastReport;
+import io.murmur.sim.report.ProgressLine;
 import io.murmur.sim.sweep.Part;
 import io.murmur.sim.sweep.Sweep;
 import java.io.IOException;
@@ -92,6 +93,8 @@ record WhatIf(
         long seed = swarm.seed == null ? 1 : swarm.seed;
         List<String> leftOut = swarms.values().iterator().next().settings().leftOut();
         ForecastReport report = new ForecastReport(source, seed, runs, leftOut);
-        new ForecastRun(swarms, report, runs, files.json(), out).run(seed, swarm.threads());
+        try (ProgressLine progress = swarm.showProgress()) {
+            new ForecastRun(swarms, report, runs, files.json(), out).run(seed, swarm.threads(), progress);
+        }
     }
 }

@@ -7,7 +7,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.SeedList;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -137,14 +137,14 @@ final class DecidingAgent implements Host {
     }
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         writer.lend(buffer, 0, buffer.length);
         return writer;
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
-        swarm.send(this, to, Arrays.copyOf(buffer, datagram.length()));
+    public void send(Endpoint to, DatagramWriter datagram) {
+        swarm.send(this, to.address(), Arrays.copyOf(buffer, datagram.length()));
     }
 
     @Override

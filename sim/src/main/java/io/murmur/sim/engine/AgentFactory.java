@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates a swarm's agents: the initial ones, those that join and those that restart. */
 final class AgentFactory {
     private static final String PACKAGE_PREFIX = "io.murmur.";
+    private static final SeedList NO_SEEDS = SeedList.of(List.of());
 
     /** The latest version of a fact that is in place at the start: a minute earlier. */
     private static final long FACTS_VERSION = Version.of(Swarm.EPOCH_NANOS / 1_000_000 - 60_000, 0);
@@ -102,7 +103,7 @@ final class AgentFactory {
             SharedEntries decoder =
                     new SharedEntries(entries, hasher, plan.settings().limits());
             Signer signer = content -> seals.seal(population.id(shard.current()), content);
-            shard.equip(new Toolkit(hasher, decoder, transitions, seals, members), signer);
+            shard.equip(new Toolkit(hasher, decoder, transitions.forShard(), seals.copy(), members), signer);
         }
     }
 
@@ -178,23 +179,25 @@ final class AgentFactory {
      */
     @SuppressWarnings("ReferenceEquality") // the agents of a group share one roster
     void populate(Shard shard, @Nullable FormedTree formed, Roster all, long nowNanos) {
-        boolean elected = plan.start() == Plan.Start.ELECTED;
+        boolean atRest = plan.start() == Plan.Start.AT_REST;
         Roster last = null;
         State state = initial;
         for (int local = 0; local < shard.count() && shard.first() + local < plan.agents(); local++) {
             int index = shard.first() + local;
             Roster roster = formed == null ? all : formed.roster(index);
-            state = elected && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
+            state = atRest && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
             last = roster;
             Extension.Factory extension = formed == null ? flat(index) : formed.of(index, store(shard), voters);
             long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
             shard.install(local, agent(shard, index, 0, version, roster, state, extension));
             shard.execute(local, nowNanos, agent -> {
-                if (formed != null && elected) {
-                    formed.enterElected(agent, index, nowNanos);
-                    agent.startIdle(nowNanos);
+                if (!atRest) {
+                    agent.start(nowNanos, NO_SEEDS);
+                } else if (formed == null) {
+                    agent.startIdle(nowNanos, NO_SEEDS);
                 } else {
-                    agent.start(nowNanos, SeedList.of(List.of()));
+                    formed.enterElected(agent, index, nowNanos);
+                    agent.startIdle(nowNanos, formed.seeds());
                 }
                 shard.startProgram();
             });

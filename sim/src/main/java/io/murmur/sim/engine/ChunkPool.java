@@ -12,6 +12,8 @@ final class ChunkPool {
     /** The chunk size. It fits the largest datagram and its record header. */
     static final int CHUNK_BYTES = 2_048;
 
+    static final int LINE_BYTES = 64;
+
     private static final int CHUNK_SHIFT = 11;
     private static final int BATCH = 64;
     private static final int SLAB_SHIFT = 14;

@@ -19,7 +19,6 @@ final class Continuous implements Timing {
     private final long stepNanos;
     private final int slots;
     private NetworkConditions conditions;
-    private Shard[] shards = new Shard[0];
     private @Nullable WorkerPool workers;
     private long step;
 
@@ -40,8 +39,7 @@ final class Continuous implements Timing {
     }
 
     @Override
-    public void attach(Shard[] all, WorkerPool threads) {
-        shards = all;
+    public void attach(WorkerPool threads) {
         workers = threads;
     }
 
@@ -69,7 +67,7 @@ final class Continuous implements Timing {
     public void advance() {
         long until = startNanos + (rounds() + 1) * intervalNanos;
         while (nowNanos() < until) {
-            Objects.requireNonNull(workers).each(this::work);
+            Objects.requireNonNull(workers).deliver((int) (step % slots), this::work);
             step++;
         }
     }
@@ -78,35 +76,29 @@ final class Continuous implements Timing {
     private void work(Shard shard) {
         ShardInbox inbox = shard.worker().inbox;
         DueTimers agenda = shard.worker().agenda;
-        boolean hasDatagrams = Outbox.gather(shards, (int) (step % slots), shard);
-        TimingWheel.Slot due = shard.timers().drain(step);
-        if (due == null && !hasDatagrams) {
-            return;
-        }
-        inbox.sortSparse();
-        agenda.sortSparse(due);
-        if (due != null) {
-            shard.timers().recycle(due);
-        }
-        shard.worker().prefetcher.active(shard, inbox, agenda);
+        Prefetcher prefetcher = shard.worker().prefetcher;
+        agenda.gather(shard, step);
         int record = 0;
         int timer = 0;
+        int recordsLoaded = 0;
+        int timersLoaded = 0;
         while (record < inbox.size() || timer < agenda.size()) {
             int local = Math.min(inbox.receiver(record), agenda.local(timer));
-            int recordsEnd = record;
-            while (inbox.receiver(recordsEnd) == local) {
-                recordsEnd++;
+            if (record >= recordsLoaded && inbox.receiver(record) == local) {
+                recordsLoaded = prefetcher.receivers(shard, inbox, record);
             }
+            if (timer >= timersLoaded && agenda.local(timer) == local) {
+                timersLoaded = prefetcher.due(shard, agenda, timer);
+            }
+            int recordsEnd = inbox.open(record, local);
             timer = shard.pending().open(agenda, timer, local);
             runAgent(shard, local, inbox, record, recordsEnd);
             record = recordsEnd;
         }
-        inbox.release(shard.worker().cache);
     }
 
     /** Processes one agent's datagrams and pending timers in time order. Timers win ties. */
     private void runAgent(Shard shard, int local, ShardInbox inbox, int first, int end) {
-        inbox.sortByTime(first, end);
         PendingTimers timers = shard.pending();
         int record = first;
         while (record < end || !timers.isEmpty()) {
@@ -174,6 +166,6 @@ final class Continuous implements Timing {
         long sent = Math.max(from.nowNanos(), nowNanos()) - startNanos;
         long at = sent + Math.clamp(latencyNanos, stepNanos, (slots - 2) * stepNanos);
         int slot = (int) (at / stepNanos % slots);
-        Outbox.post(from, slot, receiver, (int) (at % stepNanos), datagram);
+        from.worker().outbox.post(from, slot, receiver, (int) (at % stepNanos), datagram);
     }
 }

@@ -1,136 +1,112 @@
 package io.murmur.sim.engine;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.function.LongConsumer;
 
-/**
- * A FIFO queue of the datagrams from one shard to another that are due in the same step, stored as records in a list of
- * chunks.
- *
- * <pre>
- * receiver 4 bytes   local index in the target shard; -1 ends a chunk
- * sender   4 bytes   index in the swarm
- * time     4 bytes   nanoseconds from the start of the step
- * length   2 bytes   size of the datagram that follows
- * </pre>
- */
+/** The {@linkplain DatagramRecord records} that one thread has written for one shard and one step, in a list of chunks. */
 final class DatagramQueue {
-    static final int SENDER_AT = 4;
-    static final int TIME_AT = 8;
-    static final int LENGTH_AT = 12;
-    static final int HEADER_BYTES = 14;
-    static final int END = -1;
-
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle SHORTS =
-            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.nativeOrder());
+    private static final byte[] NO_SLAB = {};
+    private static final int OFFSET_BITS = 11;
+    private static final int RECEIVER_SHIFT = OFFSET_BITS + Integer.SIZE;
 
     private final ChunkPool pool;
     private int[] chunks = new int[2];
     private int count;
-    /** The chunk being written. */
-    private int chunk;
+    /** The slab of the last chunk, and that chunk's unused part. */
+    private byte[] slab = NO_SLAB;
 
-    private int position = ChunkPool.CHUNK_BYTES;
+    private int position;
+    private int limit;
 
     DatagramQueue(ChunkPool pool) {
         this.pool = pool;
     }
 
-    /** Restores a queue from a checkpoint. */
-    DatagramQueue(ChunkPool pool, ChunkPool.LocalCache cache, ShardSnapshot.QueueContents mail) {
-        this(pool);
-        chunks = new int[mail.chunks().size()];
-        for (byte[] content : mail.chunks()) {
-            chunk = cache.acquire();
-            System.arraycopy(content, 0, pool.slab(chunk), ChunkPool.offset(chunk), content.length);
-            chunks[count++] = chunk;
+    /** Makes room for a record, and returns its offset in {@link #slab}. */
+    int reserve(ChunkPool.LocalCache cache, int size) {
+        if (position + size > limit) {
+            addChunk(cache);
         }
-        position = mail.position();
+        position += size;
+        return position - size;
     }
 
-    /** Copies the contents for a checkpoint. The queue must not be empty. */
-    ShardSnapshot.QueueContents contents(int slot, int target) {
-        end();
-        List<byte[]> contents = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            int begin = ChunkPool.offset(chunks[i]);
-            contents.add(Arrays.copyOfRange(pool.slab(chunks[i]), begin, begin + ChunkPool.CHUNK_BYTES));
-        }
-        return new ShardSnapshot.QueueContents(slot, target, contents, position);
+    byte[] slab() {
+        return slab;
     }
 
-    void append(
-            ChunkPool.LocalCache cache, int receiver, int sender, int timeNanos, byte[] bytes, int offset, int length) {
-        if (position + HEADER_BYTES + length > ChunkPool.CHUNK_BYTES) {
-            grow(cache);
-        }
-
-        byte[] slab = pool.slab(chunk);
-        int at = ChunkPool.offset(chunk) + position;
-        INTS.set(slab, at, receiver);
-        INTS.set(slab, at + SENDER_AT, sender);
-        INTS.set(slab, at + TIME_AT, timeNanos);
-        SHORTS.set(slab, at + LENGTH_AT, (short) length);
-        System.arraycopy(bytes, offset, slab, at + HEADER_BYTES, length);
-        position += HEADER_BYTES + length;
-    }
-
-    private void grow(ChunkPool.LocalCache cache) {
-        end();
-        if (count == chunks.length) {
-            chunks = Arrays.copyOf(chunks, 2 * count);
-        }
-        chunk = cache.acquire();
+    private void addChunk(ChunkPool.LocalCache cache) {
+        endChunk();
+        chunks = count < chunks.length ? chunks : Arrays.copyOf(chunks, 2 * count);
+        int chunk = cache.acquire();
         chunks[count++] = chunk;
-        position = 0;
+        slab = pool.slab(chunk);
+        position = ChunkPool.offset(chunk);
+        limit = position + ChunkPool.CHUNK_BYTES;
     }
 
-    /** Writes an end marker to the last chunk, which readers need once another chunk follows it. */
-    private void end() {
-        if (position + SENDER_AT <= ChunkPool.CHUNK_BYTES) {
-
-            INTS.set(pool.slab(chunk), ChunkPool.offset(chunk) + position, END);
+    private void endChunk() {
+        if (position + DatagramRecord.BYTES_MIN <= limit) {
+            DatagramRecord.writeEnd(slab, position);
         }
     }
 
-    boolean isEmpty() {
-        return count == 0;
+    /** Passes on a <em>ticket</em> for each record: a number that locates it, and that sorts by receiver. */
+    void forEach(LongConsumer tickets) {
+        endChunk();
+        for (int i = 0; i < count; i++) {
+            byte[] bytes = pool.slab(chunks[i]);
+            int start = ChunkPool.offset(chunks[i]);
+            int at = 0;
+            while (at + DatagramRecord.BYTES_MIN <= ChunkPool.CHUNK_BYTES) {
+                long receiver = DatagramRecord.receiver(bytes, start + at);
+                if (receiver == DatagramRecord.END) {
+                    break;
+                }
+                tickets.accept(receiver << RECEIVER_SHIFT | (long) chunks[i] << OFFSET_BITS | at);
+                at += DatagramRecord.size(DatagramRecord.length(bytes, start + at));
+            }
+        }
     }
 
-    int chunks() {
-        return count;
+    /**
+     * Touches the records to load them into the CPU cache: each locates the next, so a scan would take its cache misses
+     * one by one. The result is meaningless.
+     */
+    int prefetch() {
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            byte[] bytes = pool.slab(chunks[i]);
+            int start = ChunkPool.offset(chunks[i]);
+            int end = i == count - 1 ? position : start + ChunkPool.CHUNK_BYTES;
+            for (int at = start; at < end; at += ChunkPool.LINE_BYTES) {
+                sum += bytes[at];
+            }
+        }
+        return sum;
     }
 
-    /** Returns how many bytes of a chunk may hold records. */
-    int bytes(int index) {
-        return index == count - 1 ? position : ChunkPool.CHUNK_BYTES;
-    }
-
-    int chunk(int index) {
-        return chunks[index];
-    }
-
-    /** Empties the queue. The reader now owns its chunks. */
-    void clear() {
+    /** Empties the queue, and releases its chunks. */
+    void clear(ChunkPool.LocalCache cache) {
+        for (int i = 0; i < count; i++) {
+            cache.release(chunks[i]);
+        }
         count = 0;
-        position = ChunkPool.CHUNK_BYTES;
+        position = 0;
+        limit = 0;
     }
 
-    static int i32(byte[] slab, int at) {
-        return (int) INTS.get(slab, at);
+    static int receiver(long ticket) {
+        return (int) (ticket >>> RECEIVER_SHIFT);
     }
 
-    static long i64(byte[] bytes, int at) {
-        return (long) LONGS.get(bytes, at);
+    /** Returns the slab that contains a ticket's record. */
+    static byte[] slab(ChunkPool pool, long ticket) {
+        return pool.slab((int) (ticket >>> OFFSET_BITS));
     }
 
-    static int u16(byte[] slab, int at) {
-        return (short) SHORTS.get(slab, at) & 0xFFFF;
+    /** Returns the offset of a ticket's record in its slab. */
+    static int at(long ticket) {
+        return ChunkPool.offset((int) (ticket >>> OFFSET_BITS)) + ((int) ticket & (ChunkPool.CHUNK_BYTES - 1));
     }
 }

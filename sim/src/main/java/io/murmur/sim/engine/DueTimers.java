@@ -1,7 +1,6 @@
 package io.murmur.sim.engine;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The timers due in one step, grouped by agent in per-thread scratch space. Each agent's timers
@@ -15,9 +14,22 @@ final class DueTimers {
     private long[] order = new long[64];
     private int size;
 
-    /** Copies and sorts a slot's timers, for a shard of {@code capacity} agents. */
-    void sort(TimingWheel.Slot due, int capacity) {
-        reserve(due.size());
+    /** Replaces the contents with a shard's timers of a step. */
+    void gather(Shard shard, long step) {
+        TimingWheel.Slot due = shard.timers().drain(step);
+        reserve(due == null ? 0 : due.size());
+        if (due == null) {
+            return;
+        }
+        if (size < shard.count() / ShardInbox.SPARSE_AGENTS) {
+            sortByComparing(due);
+        } else {
+            sortByCounting(due, shard.count());
+        }
+        shard.timers().recycle(due);
+    }
+
+    private void sortByCounting(TimingWheel.Slot due, int capacity) {
         if (starts.length < capacity + 1) {
             starts = new int[capacity + 1];
         }
@@ -31,17 +43,9 @@ final class DueTimers {
         for (int i = 0; i < size; i++) {
             copy(due, i, starts[Shard.localIndex(due.agent(i))]++);
         }
-        System.arraycopy(starts, 0, starts, 1, capacity);
-        starts[0] = 0;
     }
 
-    /** Copies and sorts a slot's timers, if any, in a time that does not depend on the shard's size. */
-    void sortSparse(TimingWheel.@Nullable Slot due) {
-        size = 0;
-        if (due == null) {
-            return;
-        }
-        reserve(due.size());
+    private void sortByComparing(TimingWheel.Slot due) {
         if (order.length < size) {
             order = new long[agents.length];
         }
@@ -57,9 +61,9 @@ final class DueTimers {
     private void reserve(int count) {
         size = count;
         if (agents.length < size) {
-            agents = new int[size];
-            tokens = new long[size];
-            times = new int[size];
+            agents = new int[2 * size];
+            tokens = new long[2 * size];
+            times = new int[2 * size];
         }
     }
 
@@ -76,11 +80,6 @@ final class DueTimers {
 
     int size() {
         return size;
-    }
-
-    /** Returns the index of an agent's first timer. Its timers end where the next agent's start. */
-    int first(int local) {
-        return starts[local];
     }
 
     int agent(int index) {

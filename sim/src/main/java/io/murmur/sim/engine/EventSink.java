@@ -22,7 +22,7 @@ public interface EventSink {
         return null;
     }
 
-    /** Returns whether this sink needs exchange events. They are the bulk of all events, and few sinks use them. */
+    /** Returns whether this sink needs the events of rounds and exchanges. They are the bulk of all events, and few sinks use them. */
     default boolean observesExchanges() {
         return true;
     }

@@ -13,6 +13,7 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Zone;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * first agent or group of each is its leader. Agents with the same view share one object.
  */
 final class FormedTree {
+    private static final int SEEDS = 3;
+
     private final Population population;
     private final HierarchySettings settings;
     private final ValueInterner sharing;
@@ -38,10 +42,11 @@ final class FormedTree {
     private final int groups;
     private final int zones;
     private final boolean elected;
+    private final SeedList seeds;
     /** The outcome of each election, by level and number. Empty unless the tree starts elected. */
     private final List<List<ElectedStart>> outcomes = new ArrayList<>();
 
-    private final List<Roster> rosters = new ArrayList<>();
+    private final List<Roster> rosters;
     private final List<List<KnownTree>> views = new ArrayList<>();
 
     FormedTree(
@@ -50,7 +55,7 @@ final class FormedTree {
             ValueInterner sharing,
             GroupLayout layout,
             Plan.Start start) {
-        this.elected = start == Plan.Start.ELECTED;
+        this.elected = start == Plan.Start.AT_REST;
         this.population = population;
         this.settings = settings;
         this.sharing = sharing;
@@ -58,31 +63,33 @@ final class FormedTree {
         this.agents = layout.agents();
         this.groups = layout.groups();
         this.zones = layout.zones();
-        rosters.addAll(IntStream.range(0, groups)
-                .parallel()
-                .mapToObj(group -> population.roster(first(group), first(group + 1)))
+        this.seeds = SeedList.of(IntStream.range(0, SEEDS)
+                .mapToObj(seed -> Population.address((int) ((seed + 0.5) * agents / SEEDS)))
                 .toList());
+        this.rosters = inParallel(groups, group -> population.roster(first(group), first(group + 1)));
         if (elected) {
-            outcomes.add(outcomes(groups, 0));
-            outcomes.add(outcomes(zones, 1));
-            outcomes.add(outcomes(zones > 1 ? 1 : 0, 2));
+            outcomes.add(inParallel(groups, group -> outcome(0, group)));
+            outcomes.add(inParallel(zones, zone -> outcome(1, zone)));
+            outcomes.add(zones > 1 ? List.of(outcome(2, 0)) : List.of());
         }
         addViews();
     }
 
+    private static <T> List<T> inParallel(int count, IntFunction<T> element) {
+        return IntStream.range(0, count).parallel().mapToObj(element).toList();
+    }
+
     private void addViews() {
+        List<Descriptor> all = inParallel(groups, this::group);
         List<List<Descriptor>> byZone = new ArrayList<>();
         List<Descriptor> units = new ArrayList<>();
         for (int zone = 0; zone < zones; zone++) {
-            List<Descriptor> inZone = new ArrayList<>();
-            for (int group = firstGroup(zone); group < firstGroup(zone + 1); group++) {
-                inZone.add(group(group));
-            }
+            List<Descriptor> inZone = all.subList(firstGroup(zone), firstGroup(zone + 1));
             byZone.add(inZone);
             units.add(zone(zone, inZone));
         }
         if (zones == 0) {
-            addViews(List.of(group(0)), List.of());
+            addViews(all, List.of());
         }
         Directory top = Directory.of(id(2, 0), 2, units);
         Descriptor topUnit = top(units);
@@ -154,12 +161,6 @@ final class FormedTree {
         return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    private List<ElectedStart> outcomes(int count, int level) {
-        return IntStream.range(0, count)
-                .mapToObj(number -> outcome(level, number))
-                .toList();
-    }
-
     /** Returns the state of a group or unit in which the first member was elected and all others have reported. */
     private ElectedStart outcome(int level, int number) {
         int from = level == 0 ? first(number) : level == 1 ? firstGroup(number) : 0;
@@ -190,13 +191,13 @@ final class FormedTree {
     /** Puts an agent that has not started into its group, and into the units above the groups that it leads. */
     void enterElected(Agent agent, int index, long nowNanos) {
         int group = groupOf(index);
-        List<ElectedStart> levels = new ArrayList<>(List.of(outcomes.get(0).get(group)));
+        ElectedStart own = outcomes.get(0).get(group);
+        List<ElectedStart> levels = List.of(own);
         if (zones > 0 && index == first(group)) {
             int zone = zoneOf(group);
-            levels.add(outcomes.get(1).get(zone));
-            if (zones > 1 && group == firstGroup(zone)) {
-                levels.add(outcomes.get(2).getFirst());
-            }
+            ElectedStart unit = outcomes.get(1).get(zone);
+            boolean leadsUnit = zones > 1 && group == firstGroup(zone);
+            levels = leadsUnit ? List.of(own, unit, outcomes.get(2).getFirst()) : List.of(own, unit);
         }
         ((Hierarchy) agent.extension()).enterElected(nowNanos, levels);
     }
@@ -227,6 +228,11 @@ final class FormedTree {
             group++;
         }
         return group;
+    }
+
+    /** Returns the seeds that all agents are configured with. They are spread over the zones, as an operator's are. */
+    SeedList seeds() {
+        return seeds;
     }
 
     /** Returns the members of an agent's group. */

@@ -8,7 +8,9 @@ package io.murmur.sim.engine;
  * @param zones the number of level-1 units; 0 if there is only one group
  */
 record GroupLayout(int agents, int groups, int zones) {
-    private static final int MEMBERS = 100;
+    /** The maximum number of agents in a group, and of groups in a unit. */
+    static final int MEMBERS = 100;
+
     private static final int TENTHS = 10;
 
     /** Returns the layout for a number of agents. */

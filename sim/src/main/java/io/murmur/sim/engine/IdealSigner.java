@@ -6,6 +6,7 @@ import io.murmur.protocol.host.Verifier;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An ideal signature scheme: a keyed hash whose secret no simulated agent knows. Signatures are as long as Ed25519's,
@@ -16,9 +17,16 @@ final class IdealSigner implements Verifier {
     private static final int BYTES = 64;
 
     private final long secret;
+    /** The last genuine entry. The agents of a shard receive the same object. */
+    private @Nullable Entry verified;
 
     IdealSigner(long secret) {
         this.secret = secret;
+    }
+
+    /** Returns a signer with the same secret, for another thread. */
+    IdealSigner copy() {
+        return new IdealSigner(secret);
     }
 
     byte[] seal(long owner, Hash content) {
@@ -44,7 +52,13 @@ final class IdealSigner implements Verifier {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // equal entries may have different seals
     public boolean genuine(Entry entry) {
-        return entry.sealLength() == BYTES && Arrays.equals(entry.seal(), seal(entry.owner(), entry.contentHash()));
+        if (entry != verified
+                && entry.sealLength() == BYTES
+                && Arrays.equals(entry.seal(), seal(entry.owner(), entry.contentHash()))) {
+            verified = entry;
+        }
+        return entry == verified;
     }
 }

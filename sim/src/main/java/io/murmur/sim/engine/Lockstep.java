@@ -4,7 +4,6 @@ import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.NetworkConditions;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,6 @@ final class Lockstep implements Timing {
     private final long intervalNanos;
     private NetworkConditions conditions;
     private boolean clear;
-    private Shard[] shards = new Shard[0];
     private @Nullable WorkerPool workers;
     private long round;
     private boolean betweenRounds = true;
@@ -47,8 +45,7 @@ final class Lockstep implements Timing {
     }
 
     @Override
-    public void attach(Shard[] all, WorkerPool threads) {
-        shards = all;
+    public void attach(WorkerPool threads) {
         workers = threads;
     }
 
@@ -106,81 +103,70 @@ final class Lockstep implements Timing {
         settle();
         betweenRounds = false;
         phase++;
-        each(shard -> fire(shard));
+        workers().each(this::fire);
         waves();
         int due = CONTROL_SLOTS + updateSlot;
         updateSlot = (updateSlot + 1) % UPDATE_SLOTS;
         phase++;
-        each(shard -> deliver(shard, due));
+        workers().deliver(due, this::deliver);
         waves();
         round++;
         betweenRounds = true;
     }
 
     private void waves() {
-        for (int i = 0; posted(); i++) {
+        for (int i = 0; workers().hasDatagrams(wave); i++) {
             if (i == WAVES_MAX) {
                 throw new IllegalStateException("exchanges did not terminate in round " + round);
             }
             int due = wave;
             wave ^= 1;
             phase++;
-            each(shard -> deliver(shard, due));
+            workers().deliver(due, this::deliver);
         }
     }
 
-    private void each(Consumer<Shard> work) {
-        Objects.requireNonNull(workers).each(work);
-    }
-
-    private boolean posted() {
-        long sum = 0;
-        for (Shard shard : shards) {
-            sum += shard.counters().posted;
-            shard.counters().posted = 0;
-        }
-        return sum > 0;
+    private WorkerPool workers() {
+        return Objects.requireNonNull(workers);
     }
 
     private void fire(Shard shard) {
-        TimingWheel.Slot due = shard.timers().drain(round);
-        if (due == null) {
-            return;
-        }
-        long now = boundary(round);
         DueTimers agenda = shard.worker().agenda;
-        agenda.sort(due, shard.count());
-        shard.timers().recycle(due);
-        for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
-            int to = Math.min(shard.count(), from + Prefetcher.BATCH);
-            shard.worker().prefetcher.due(shard, agenda, from, to);
-            for (int i = agenda.first(from); i < agenda.first(to); i++) {
-                shard.fire(agenda.agent(i), agenda.token(i), now);
-            }
+        agenda.gather(shard, round);
+        long now = boundary(round);
+        for (int timer = 0; timer < agenda.size(); ) {
+            timer = fire(shard, agenda, timer, now);
         }
     }
 
-    private void deliver(Shard shard, int slot) {
-        if (!Outbox.gather(shards, slot, shard)) {
-            return;
+    /** Fires one batch of timers, and returns where it ends. */
+    private static int fire(Shard shard, DueTimers agenda, int from, long now) {
+        int to = shard.worker().prefetcher.due(shard, agenda, from);
+        for (int timer = from; timer < to; timer++) {
+            shard.fire(agenda.agent(timer), agenda.token(timer), now);
         }
+        return to;
+    }
+
+    private void deliver(Shard shard) {
         ShardInbox inbox = shard.worker().inbox;
-        inbox.sort(shard.count());
-        for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
-            deliver(shard, inbox, from, Math.min(shard.count(), from + Prefetcher.BATCH));
+        long now = nowNanos();
+        for (int record = 0; record < inbox.size(); ) {
+            record = deliver(shard, inbox, record, now);
         }
-        inbox.release(shard.worker().cache);
     }
 
-    private void deliver(Shard shard, ShardInbox inbox, int from, int to) {
-        long now = nowNanos();
-        shard.worker().prefetcher.receivers(shard, inbox, from, to);
-        for (int local = from; local < to; local++) {
-            inbox.sortByTime(inbox.first(local), inbox.first(local + 1));
-            for (int i = inbox.first(local); i < inbox.first(local + 1); i++) {
-                shard.deliver(local, i, now);
+    /** Delivers one batch of datagrams, and returns where it ends. */
+    private static int deliver(Shard shard, ShardInbox inbox, int from, long now) {
+        int to = shard.worker().prefetcher.receivers(shard, inbox, from);
+        int record = from;
+        while (record < to) {
+            int local = inbox.receiver(record);
+            for (int end = inbox.open(record, local); record < end; record++) {
+                shard.deliver(local, record, now);
             }
         }
+        return record;
     }
 
     @Override
@@ -216,9 +202,7 @@ final class Lockstep implements Timing {
         int slot = wave;
         if (hasUpdates || delayed) {
             slot = CONTROL_SLOTS + (hasUpdates && delayed ? (updateSlot + 1) % UPDATE_SLOTS : updateSlot);
-        } else {
-            from.counters().posted++;
         }
-        Outbox.post(from, slot, receiver, phase, datagram);
+        from.worker().outbox.post(from, slot, receiver, phase, datagram);
     }
 }

@@ -1,70 +1,123 @@
 package io.murmur.sim.engine;
 
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
-import io.murmur.sim.engine.ShardSnapshot.QueueContents;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The datagrams in flight from one shard's agents, queued by delivery slot and target shard. */
+/** The datagrams in flight that one thread has sent, queued by delivery slot and target shard. */
 final class Outbox {
+    private final ChunkPool pool;
+    private final ChunkPool.LocalCache cache;
     private final Plan.Layout layout;
-    private final @Nullable DatagramQueue[][] queues;
+    private final @Nullable Slot[] slots;
 
-    Outbox(Plan.Layout layout, int slots) {
-        this.layout = layout;
-        this.queues = new DatagramQueue[slots][layout.shards()];
+    private static final class Slot {
+        final SharedHeaders headers;
+        final DatagramQueue[] queues;
+        boolean used;
+
+        Slot(ChunkPool pool, int shards) {
+            headers = new SharedHeaders(pool);
+            queues = new DatagramQueue[shards];
+            Arrays.setAll(queues, _ -> new DatagramQueue(pool));
+        }
     }
 
-    /** Queues a datagram of a shard's current agent for the receiver's shard. */
-    static void post(Shard from, int slot, int receiver, int timeNanos, DatagramWriter datagram) {
-        Outbox outbox = from.outbox();
-        int target = outbox.layout.shardOf(receiver);
-        DatagramQueue queue = outbox.queues[slot][target];
-        if (queue == null) {
-            queue = new DatagramQueue(from.worker().pool);
-            outbox.queues[slot][target] = queue;
-        }
-        int local = receiver - outbox.layout.first(target);
-        queue.append(
-                from.worker().cache,
-                local,
-                from.current(),
+    /** A datagram in a checkpoint. */
+    @SuppressWarnings("ArrayRecordComponent") // serialised as it is and never compared
+    record InFlight(int slot, int receiver, int timeNanos, int sender, int sequence, byte[] bytes) {}
+
+    Outbox(ChunkPool pool, ChunkPool.LocalCache cache, Plan.Layout layout, int slots) {
+        this.pool = pool;
+        this.cache = cache;
+        this.layout = layout;
+        this.slots = new Slot[slots];
+    }
+
+    /** Queues a datagram of a shard's current agent. */
+    void post(Shard from, int slot, int receiver, int timeNanos, DatagramWriter datagram) {
+        post(
+                open(slot),
+                receiver,
                 timeNanos,
+                from.current(),
+                from.sequence(),
                 datagram.bytes(),
                 datagram.offset(),
                 datagram.length());
     }
 
-    /** Collects the datagrams that all shards have queued for one in a slot. Returns false if there are none. */
-    static boolean gather(Shard[] shards, int slot, Shard target) {
-        ShardInbox inbox = target.worker().inbox;
-        for (Shard source : shards) {
-            DatagramQueue queue = source.outbox().queues[slot][target.index()];
-            if (queue != null && !queue.isEmpty()) {
-                inbox.gather(queue);
-            }
-        }
-        return inbox.size() > 0;
+    private void post(
+            Slot slot, int receiver, int time, int sender, int sequence, byte[] bytes, int offset, int length) {
+        int target = layout.shardOf(receiver);
+        DatagramQueue queue = slot.queues[target];
+        int at = queue.reserve(cache, DatagramRecord.size(length));
+        int header = slot.headers.share(cache, bytes, offset);
+        DatagramRecord.writeRoute(queue.slab(), at, receiver - layout.first(target), time, sender, sequence);
+        DatagramRecord.writeDatagram(queue.slab(), at, header, bytes, offset, length);
     }
 
-    /** Returns the contents of all non-empty queues. */
-    List<QueueContents> inFlight() {
-        List<QueueContents> mail = new ArrayList<>();
-        for (int slot = 0; slot < queues.length; slot++) {
-            for (int target = 0; target < queues[slot].length; target++) {
-                DatagramQueue queue = queues[slot][target];
-                if (queue != null && !queue.isEmpty()) {
-                    mail.add(queue.contents(slot, target));
-                }
-            }
+    private Slot open(int index) {
+        Slot slot = slots[index];
+        if (slot == null) {
+            slot = new Slot(pool, layout.shards());
+            slots[index] = slot;
         }
-        return mail;
+        slot.used = true;
+        return slot;
     }
 
-    void restore(List<QueueContents> inFlight, Worker worker) {
-        for (QueueContents contents : inFlight) {
-            queues[contents.slot()][contents.target()] = new DatagramQueue(worker.pool, worker.cache, contents);
+    /** Returns a shard's queue in a slot, or null if the slot has no datagrams. */
+    @Nullable
+    DatagramQueue queue(int index, int target) {
+        Slot slot = slots[index];
+        return slot == null || !slot.used ? null : slot.queues[target];
+    }
+
+    /** Closes a slot, once all shards have emptied their queues. */
+    void close(int index) {
+        Slot slot = slots[index];
+        if (slot != null && slot.used) {
+            slot.used = false;
+            slot.headers.clear(cache);
         }
+    }
+
+    /** Copies all datagrams for a checkpoint. */
+    List<InFlight> inFlight() {
+        List<InFlight> all = new ArrayList<>();
+        for (int slot = 0; slot < slots.length; slot++) {
+            for (int target = 0; target < layout.shards(); target++) {
+                copy(slot, target, all);
+            }
+        }
+        return all;
+    }
+
+    private void copy(int slot, int target, List<InFlight> into) {
+        DatagramQueue queue = queue(slot, target);
+        if (queue != null) {
+            byte[] bytes = new byte[Shard.DATAGRAM_BYTES_MAX];
+            queue.forEach(ticket -> {
+                byte[] slab = DatagramQueue.slab(pool, ticket);
+                int at = DatagramQueue.at(ticket);
+                into.add(new InFlight(
+                        slot,
+                        layout.first(target) + DatagramQueue.receiver(ticket),
+                        DatagramRecord.time(slab, at),
+                        DatagramRecord.sender(slab, at),
+                        DatagramRecord.sequence(slab, at),
+                        Arrays.copyOf(bytes, DatagramRecord.readDatagram(pool, slab, at, bytes))));
+            });
+        }
+    }
+
+    void restore(InFlight saved) {
+        int length = saved.bytes.length;
+        byte[] bytes = Arrays.copyOf(saved.bytes, Math.max(length, DatagramLayout.HEADER_BYTES));
+        post(open(saved.slot), saved.receiver, saved.timeNanos, saved.sender, saved.sequence, bytes, 0, length);
     }
 }

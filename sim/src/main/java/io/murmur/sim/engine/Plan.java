@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param threads the number of worker threads; does not affect results
  * @param shardSize agents per shard; does not affect results
  * @param conditions the initial network conditions
- * @param start the state in which the initial agents of a tree start
- * @param facts the facts that are in place if they start elected
+ * @param start the state in which the initial agents start
+ * @param facts the facts that are in place if they start at rest
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param extended whether flat agents run the extension of a real one, which gossip alone does not need
  * @param programs the programs that the agents run, or null
@@ -42,21 +42,24 @@ public record Plan(
         int pairsMax,
         boolean extended,
         @Nullable SwarmPrograms programs) {
+    /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
+    public static final int ELECTED_AGENTS_MAX = 1_280_000;
+
     /** The default number of agents per shard. Their working set fits in one core's cache. */
     private static final int SHARD_SIZE_DEFAULT = 4_096;
 
     private static final int SHARD_SIZE_MAX = 1 << 20;
     private static final int SHARDS_MAX = 1_024;
 
-    /** Continuous time visits every pair of shards thousands of times per interval. */
+    /** Continuous time visits every shard thousands of times per interval. */
     private static final int CONTINUOUS_SHARDS_MAX = 16;
 
-    /** The state in which the initial agents of a tree start. */
+    /** The state in which the initial agents start. */
     public enum Start {
-        /** The groups and units exist, and have yet to elect their leaders. */
+        /** All agents gossip in every round. A tree's groups and units exist, and have yet to elect their leaders. */
         FORMED,
-        /** The tree has long been at rest: it has its leaders, leases, reports and directories. */
-        ELECTED
+        /** Gossip has backed off. A tree has its leaders, leases, reports and directories. */
+        AT_REST
     }
 
     /** The assignment of agents to shards of equal size. */
@@ -117,6 +120,14 @@ public record Plan(
 
     /** Returns a copy in which each agent retains up to {@code max} pair keys. */
     public Plan withPairs(int max) {
+        return with(start, max);
+    }
+
+    public Plan withStart(Start another) {
+        return with(another, pairsMax);
+    }
+
+    private Plan with(Start another, int max) {
         return new Plan(
                 agents,
                 capacity,
@@ -127,11 +138,16 @@ public record Plan(
                 threads,
                 shardSize,
                 conditions,
-                start,
+                another,
                 facts,
                 max,
                 extended,
                 programs);
+    }
+
+    /** Returns whether the preformed tree of this size is stable, so that no group or unit has to split first. */
+    public static boolean canStartElected(int agents, HierarchySettings hierarchy) {
+        return agents <= ELECTED_AGENTS_MAX && hierarchy.formation().groupMax() >= GroupLayout.MEMBERS;
     }
 
     /** Returns the pair keys of some consecutive agents, or null if agents use none. */

@@ -3,6 +3,7 @@ package io.murmur.sim.engine;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -10,6 +11,7 @@ import io.murmur.sim.network.Regions;
 import io.murmur.sim.program.Voters;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * The identities of all agents. An agent's id is derived from the seed and spread over 64 bits, its address encodes its
@@ -18,6 +20,9 @@ import java.util.function.IntToLongFunction;
 public final class Population {
     /** The prefix of an IPv4-mapped IPv6 address. */
     private static final long MAPPED = 0xFFFF_0000_0000L;
+
+    /** The size from which a roster is built on several threads. */
+    private static final int PARALLEL_MIN = 10_000;
 
     private final long seed;
     private final Regions regions;
@@ -63,9 +68,11 @@ public final class Population {
         // sorting longs is much faster than sorting members, and leaves the roster almost sorted
         long[] order = new long[to - from];
         Arrays.setAll(order, i -> ((id(from + i) ^ Long.MIN_VALUE) & -1L << Integer.SIZE) | (from + i));
-        Arrays.sort(order);
-        return Roster.of(
-                Arrays.stream(order).mapToObj(each -> member((int) each, 0)).toList());
+        Arrays.parallelSort(order);
+        LongStream sorted = order.length < PARALLEL_MIN
+                ? Arrays.stream(order)
+                : Arrays.stream(order).parallel();
+        return Roster.of(sorted.mapToObj(each -> member((int) each, 0)).toList());
     }
 
     /** Returns an agent's address. It is IPv4, the common case. */
@@ -78,5 +85,25 @@ public final class Population {
      */
     public static int indexOf(Address address) {
         return (int) address.low();
+    }
+
+    /** The sender of the datagram that is being delivered. It is reused, so that a delivery allocates no address. */
+    static final class Sender implements Endpoint {
+        private int index;
+
+        Sender of(int agent) {
+            index = agent;
+            return this;
+        }
+
+        @Override
+        public Address address() {
+            return Population.address(index);
+        }
+
+        /** Returns the agent index of a destination. */
+        static int indexOf(Endpoint to) {
+            return to instanceof Sender sender ? sender.index : Population.indexOf(to.address());
+        }
     }
 }

@@ -1,8 +1,10 @@
 package io.murmur.sim.engine;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.Lookahead;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,62 +12,61 @@ import org.jspecify.annotations.Nullable;
  * over many agents overlaps them. Prefetching does not affect results.
  */
 final class Prefetcher {
-    /** The number of agents that fit in the L1 cache with their datagrams. */
-    static final int BATCH = 32;
+    /** The number of inputs whose agents and datagrams fit in the L1 cache. */
+    private static final int BATCH = 48;
 
-    /** The number of peers in a typical round. */
-    private static final int DRAWS = 3;
+    /** The number of peers that a batch of typical rounds contacts, and some more. */
+    private static final int PEERS_MAX = 4 * BATCH;
     /** A roster up to this size stays cached. */
     private static final int CACHED_MEMBERS_MAX = 10_000;
 
     private final Agent[] agents = new Agent[BATCH];
-    private final long[] draws = new long[BATCH * DRAWS];
-    private final @Nullable Member[] peers = new Member[BATCH * DRAWS];
+    private final int[] slots = new int[PEERS_MAX];
+    private final IntConsumer addSlot = this::addSlot;
+    private final long[] senders = new long[BATCH];
+    private final @Nullable Member[] peers = new Member[PEERS_MAX];
     private int size;
+    private int slotCount;
 
     @SuppressWarnings("UnusedVariable") // stops the JIT from eliminating the reads
     private long blackhole;
 
-    /** Prefetches the agents in a range that have datagrams, and those datagrams. */
-    void receivers(Shard shard, ShardInbox inbox, int from, int to) {
+    /** Prefetches the next datagrams and their receivers. Returns the index of the first datagram that it left out. */
+    int receivers(Shard shard, ShardInbox inbox, int from) {
+        int to = Math.min(inbox.size(), from + BATCH);
         size = 0;
-        for (int local = from; local < to; local++) {
-            if (inbox.first(local) < inbox.first(local + 1)) {
-                add(shard.agent(local));
-            }
-        }
-        blackhole += inbox.prefetch(inbox.first(from), inbox.first(to)) + parts();
-    }
-
-    /** Prefetches the agents in a range that have timers due, and the peers that they will select. */
-    void due(Shard shard, DueTimers agenda, int from, int to) {
-        size = 0;
-        for (int local = from; local < to; local++) {
-            if (agenda.first(local) < agenda.first(local + 1)) {
-                add(shard.agent(local));
-            }
-        }
-        blackhole += parts();
-        if (size > 0 && agents[0].roster().size() > CACHED_MEMBERS_MAX) {
-            blackhole += peers(agents[0].roster());
-        }
-    }
-
-    /** Prefetches the first agents that have datagrams or timers in a step of continuous time. */
-    void active(Shard shard, ShardInbox inbox, DueTimers agenda) {
-        size = 0;
-        for (int i = 0; i < inbox.size() && size < BATCH; i++) {
+        for (int i = from; i < to; i++) {
             add(shard.agent(inbox.receiver(i)));
         }
-        for (int i = 0; i < agenda.size() && size < BATCH; i++) {
-            add(shard.agent(agenda.local(i)));
+        blackhole += inbox.prefetch(from, to) + parts();
+        if (hasLargeRoster()) {
+            blackhole += probers(inbox, from, to, agents[0].roster());
         }
-        blackhole += size > 1 ? parts() : 0;
+        return to;
     }
 
+    /**
+     * Prefetches the agents of the next timers, and the peers that they will select. Returns the index of the first
+     * timer that it left out.
+     */
+    int due(Shard shard, DueTimers agenda, int from) {
+        int to = Math.min(agenda.size(), from + BATCH);
+        size = 0;
+        for (int i = from; i < to; i++) {
+            add(shard.agent(agenda.local(i)));
+        }
+        blackhole += parts();
+        if (hasLargeRoster()) {
+            blackhole += contacts(shard, agenda, from, to, agents[0].roster());
+        }
+        return to;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
     private void add(@Nullable Agent agent) {
         if (agent != null) {
-            agents[size++] = agent;
+            agents[size] = agent;
+            size += size > 0 && agents[size - 1] == agent ? 0 : 1;
         }
     }
 
@@ -76,20 +77,57 @@ final class Prefetcher {
             sum += agents[i].id();
         }
         for (int i = 0; i < size; i++) {
-            sum += agents[i].prefetch();
+            sum += Lookahead.touch(agents[i]);
         }
         return sum;
     }
 
-    /** Takes one roster for the batch, since adjacent agents nearly always share a roster this large. */
-    private long peers(Roster roster) {
-        int count = size * DRAWS;
+    /** Checks only the first agent, since adjacent agents nearly always share a roster this large. */
+    private boolean hasLargeRoster() {
+        return size > 0 && agents[0].roster().size() > CACHED_MEMBERS_MAX;
+    }
+
+    /** Touches the members that a range of timers will contact. */
+    private long contacts(Shard shard, DueTimers agenda, int from, int to, Roster roster) {
+        slotCount = 0;
+        int drawn = 0;
+        for (int i = from; i < to; i++) {
+            Agent agent = shard.agent(agenda.local(i));
+            drawn = i > from && agenda.local(i) == agenda.local(i - 1) ? drawn : 0;
+            if (agent != null) {
+                drawn = Lookahead.peers(agent, agenda.token(i), drawn, addSlot);
+            }
+        }
+        for (int i = 0; i < slotCount; i++) {
+            peers[i] = slots[i] < roster.slots() ? roster.at(slots[i]) : null;
+        }
+        return peers(slotCount);
+    }
+
+    private void addSlot(int slot) {
+        if (slotCount < PEERS_MAX) {
+            slots[slotCount++] = slot;
+        }
+    }
+
+    /** Touches the members that sent the pings in a range of datagrams, because a receiver checks their addresses. */
+    private long probers(ShardInbox inbox, int from, int to, Roster roster) {
+        int count = 0;
+        for (int i = from; i < to; i++) {
+            senders[count] = inbox.pinger(i);
+            count += senders[count] == 0 ? 0 : 1;
+        }
+        long sum = 0;
         for (int i = 0; i < count; i++) {
-            draws[i] = agents[i / DRAWS].nextDraw(i % DRAWS);
+            sum += roster.prefetch(senders[i]);
         }
         for (int i = 0; i < count; i++) {
-            peers[i] = roster.draw(draws[i]);
+            peers[i] = roster.find(senders[i]);
         }
+        return sum + peers(count);
+    }
+
+    private long peers(int count) {
         long sum = 0;
         for (int i = 0; i < count; i++) {
             Member peer = peers[i];

@@ -7,7 +7,7 @@ import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts a few thousand consecutive agents. It delivers their datagrams and timers, one agent at a time, and queues what
- * they send by target shard. Within a shard, an agent is addressed by its local index. Only one thread processes a
+ * Hosts a few thousand consecutive agents. It delivers their datagrams and timers, one agent at a time, and passes what
+ * they send to the network. Within a shard, an agent is addressed by its local index. Only one thread processes a
  * shard at a time.
  */
 final class Shard implements ShardPrograms.Shard {
@@ -44,8 +44,8 @@ final class Shard implements ShardPrograms.Shard {
     private final int[] sent;
     private final int[] payloads;
     private final int[] bytesSent;
-    private final Outbox outbox;
     private final DatagramWriter writer = new DatagramWriter();
+    private final Population.Sender source = new Population.Sender();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
     private TimingWheel timers = new TimingWheel();
@@ -67,7 +67,7 @@ final class Shard implements ShardPrograms.Shard {
     private int current;
     private long nowNanos;
 
-    Shard(Plan plan, Population population, int index, int slots, Timing timing, EventSink sink, Worker worker) {
+    Shard(Plan plan, Population population, int index, Timing timing, EventSink sink, Worker worker) {
         this.population = population;
         this.layout = plan.layout();
         this.index = index;
@@ -84,7 +84,6 @@ final class Shard implements ShardPrograms.Shard {
         sent = new int[count];
         payloads = new int[count];
         bytesSent = new int[count];
-        outbox = new Outbox(layout, slots);
         pairs = plan.pairKeys(first, count);
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
@@ -98,17 +97,7 @@ final class Shard implements ShardPrograms.Shard {
     ShardSnapshot snapshot() {
         timers.trim();
         return new ShardSnapshot(
-                generations,
-                running,
-                sent,
-                payloads,
-                bytesSent,
-                counters,
-                timers,
-                pausedAgents,
-                interceptors,
-                pairs,
-                outbox.inFlight());
+                generations, running, sent, payloads, bytesSent, counters, timers, pausedAgents, interceptors, pairs);
     }
 
     /** Restores the state of a shard with the same agents. */
@@ -123,7 +112,6 @@ final class Shard implements ShardPrograms.Shard {
         pausedAgents = image.paused();
         interceptors = image.interceptors();
         pairs = image.pairs();
-        outbox.restore(image.inFlight(), worker);
     }
 
     /** Restores an agent that has already started. */
@@ -149,10 +137,6 @@ final class Shard implements ShardPrograms.Shard {
 
     TimingWheel timers() {
         return timers;
-    }
-
-    Outbox outbox() {
-        return outbox;
     }
 
     Worker worker() {
@@ -300,17 +284,15 @@ final class Shard implements ShardPrograms.Shard {
         if (agent == null || !running[local]) {
             return;
         }
-        byte[] slab = worker.inbox.slab(record);
-        int at = worker.inbox.at(record);
-        int sender = DatagramQueue.i32(slab, at + DatagramQueue.SENDER_AT);
-        int length = DatagramQueue.u16(slab, at + DatagramQueue.LENGTH_AT);
+        byte[] bytes = worker.inbox.datagram();
+        int length = worker.inbox.read(record);
+        int sender = worker.inbox.sender(record);
         long sentMillis = clocks == null ? Agent.NO_TIMESTAMP : clocks.millis(sender, now);
         if (pausedAgents != null && pausedAgents.isPaused(local)) {
-            int from = at + DatagramQueue.HEADER_BYTES;
-            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOfRange(slab, from, from + length));
+            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOf(bytes, length));
             return;
         }
-        receive(agent, local, sender, sentMillis, slab, at + DatagramQueue.HEADER_BYTES, length, now);
+        receive(agent, local, sender, sentMillis, bytes, 0, length, now);
     }
 
     void receive(Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
@@ -330,7 +312,7 @@ final class Shard implements ShardPrograms.Shard {
         if (interceptor != null) {
             interceptor.onReceive(new Interceptor.Port(this, agent), Population.address(sender), bytes, offset, length);
         }
-        agent.receive(now, Population.address(sender), sentMillis, bytes, offset, length);
+        agent.receive(now, source.of(sender), sentMillis, bytes, offset, length);
         settleProgram();
     }
 
@@ -399,31 +381,31 @@ final class Shard implements ShardPrograms.Shard {
     // --- outputs ----------------------------------------------------------------------------------------------------
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         writer.lend(scratch, 0, DATAGRAM_BYTES_MAX);
         return writer;
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
+    public void send(Endpoint to, DatagramWriter datagram) {
         bytesSent[current] += datagram.length();
         Interceptor interceptor = interceptors == null ? null : interceptors[current];
         if (interceptor == null) {
             transmit(to, datagram);
         } else {
-            interceptor.onSend(new Interceptor.Port(this, currentAgent()), to, datagram);
+            interceptor.onSend(new Interceptor.Port(this, currentAgent()), to.address(), datagram);
         }
     }
 
     /** Passes a datagram of the current agent to the network. */
-    void transmit(Address to, DatagramWriter datagram) {
+    void transmit(Endpoint to, DatagramWriter datagram) {
         counters.sent++;
         counters.families[DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length())]++;
         counters.bytesSent += datagram.length();
         if (datagrams != null) {
             datagrams.sent(current(), datagram.length());
         }
-        int receiver = Population.indexOf(to);
+        int receiver = Population.Sender.indexOf(to);
         if (receiver >= 0 && receiver < layout.agents()) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
@@ -473,6 +455,15 @@ final class Shard implements ShardPrograms.Shard {
         sink.observe(current(), nowNanos, event);
         if (programs != null) {
             programs.observe(current, event);
+        }
+    }
+
+    @Override
+    public void roundStarted(int contacts, int rumours) {
+        if (followsExchanges) {
+            ShardPrograms.Shard.super.roundStarted(contacts, rumours);
+        } else {
+            counters.events[EventKind.ROUND_BEGAN.index()]++;
         }
     }
 

@@ -2,12 +2,11 @@ package io.murmur.sim.engine;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.sim.network.PairKeys;
 
 /** A shard's counters, and a fingerprint of its inputs that does not depend on processing order. */
 final class ShardCounters {
-    private static final int ROOT_AT = 34;
-
     final long[] events = new long[EventKind.COUNT];
     /** The datagrams sent, by the family of their first message; 0 for gossip and membership. */
     final long[] families = new long[1 << Byte.SIZE];
@@ -24,15 +23,15 @@ final class ShardCounters {
     long lies;
     long greetings;
     long greetingBytes;
-    long posted;
 
     private long fingerprint;
 
     void datagram(int receiver, int sender, byte[] bytes, int offset, int length) {
         received++;
         long content = length;
-        if (length >= ROOT_AT + Long.BYTES) {
-            content ^= word(bytes, offset + ROOT_AT) ^ Long.rotateLeft(word(bytes, offset + length - Long.BYTES), 17);
+        if (length >= DatagramLayout.ROOT_AT + Long.BYTES) {
+            content ^= word(bytes, offset + DatagramLayout.ROOT_AT)
+                    ^ Long.rotateLeft(word(bytes, offset + length - Long.BYTES), 17);
         }
         fingerprint += mix((long) receiver << 32 | sender, content);
     }
@@ -57,7 +56,7 @@ final class ShardCounters {
     }
 
     private static long word(byte[] bytes, int at) {
-        return DatagramQueue.i64(bytes, at);
+        return Long.reverseBytes(DatagramLayout.u64(bytes, at));
     }
 
     /** Adds another shard's counters to these. */

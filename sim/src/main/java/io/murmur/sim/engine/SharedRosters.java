@@ -15,6 +15,7 @@ final class SharedRosters {
     private static final int AGENTS_PER_SLOT = 8;
 
     private final @Nullable Change[] recent;
+    private final @Nullable Roster[] shared;
 
     /** The marks of a roster and of a claim applied to it, and the resulting roster. */
     private record Change(long before, long claim, Roster after) {}
@@ -22,6 +23,18 @@ final class SharedRosters {
     /** Creates a table sized for the swarm. */
     SharedRosters(int agents) {
         recent = new Change[Math.max(SLOTS_MIN, Integer.highestOneBit(agents / AGENTS_PER_SLOT + 1))];
+        shared = new Roster[2 * recent.length];
+    }
+
+    /** Returns the first of the equal rosters that agents have built, each in its own way. */
+    Roster share(Roster roster) {
+        int slot = (int) SplitMix64.mix(roster.mark()) & (shared.length - 1);
+        Roster known = shared[slot];
+        if (known != null && known.mark() == roster.mark()) {
+            return known;
+        }
+        shared[slot] = roster;
+        return roster;
     }
 
     Roster apply(Roster before, Member claim) {

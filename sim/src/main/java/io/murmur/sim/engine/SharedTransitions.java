@@ -12,6 +12,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches state transitions, so that agents that make the same one share the result and its hashes. Equal states can
@@ -21,8 +22,7 @@ import java.util.List;
 final class SharedTransitions implements Transitions {
     private static final int TRANSITIONS_MAX = 65_536;
 
-    private final Cache<Key, Transition> cache =
-            Caffeine.newBuilder().maximumSize(TRANSITIONS_MAX).build();
+    private final Cache<Key, Transition> cache;
 
     /** The cache key: the previous root, a digest of the new entries, and the watermark. */
     private record Key(Hash before, Hash fresh, long watermark) {}
@@ -31,14 +31,41 @@ final class SharedTransitions implements Transitions {
 
     private final SharedRosters rosters;
 
+    /** A shard's last transition by one entry, which its next agent most likely repeats. */
+    private record Last(State before, Entry entry, long watermark, State after) {}
+
+    private @Nullable Last last;
+
     /** Creates caches sized for the swarm. */
     SharedTransitions(int agents) {
-        rosters = new SharedRosters(agents);
+        this(Caffeine.newBuilder().maximumSize(TRANSITIONS_MAX).build(), new SharedRosters(agents));
+    }
+
+    private SharedTransitions(Cache<Key, Transition> cache, SharedRosters rosters) {
+        this.cache = cache;
+        this.rosters = rosters;
+    }
+
+    /** Returns an instance for one shard, with the same caches. */
+    SharedTransitions forShard() {
+        return new SharedTransitions(cache, rosters);
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // equal states may have different histories
     public State apply(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
+        if (fresh.size() != 1) {
+            return find(before, fresh, theirWatermark, hasher);
+        }
+        Entry entry = fresh.getFirst();
+        if (last == null || last.before != before || last.entry != entry || last.watermark != theirWatermark) {
+            last = new Last(before, entry, theirWatermark, find(before, fresh, theirWatermark, hasher));
+        }
+        return last.after;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equal states may have different histories
+    private State find(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
         Key key = new Key(before.root(hasher), digest(fresh), theirWatermark);
         Transition cached = cache.getIfPresent(key);
         if (cached == null) {
@@ -55,6 +82,11 @@ final class SharedTransitions implements Transitions {
     @Override
     public Roster apply(Roster before, Member claim) {
         return rosters.apply(before, claim);
+    }
+
+    @Override
+    public Roster share(Roster roster) {
+        return rosters.share(roster);
     }
 
     /** Digests entries including their seals, which no other hash covers but which agents forward. */

@@ -5,9 +5,14 @@ import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
 
-/** Counts the agents that have applied each tracked update, and records when the last one did. */
+/** Counts the agents that have applied each tracked update, and records when they did. */
 public final class SpreadLog implements EventSink.Factory {
     private static final int SLOTS_MIN = 16;
 
@@ -16,11 +21,15 @@ public final class SpreadLog implements EventSink.Factory {
     private long[] owners = new long[SLOTS_MIN];
     private int[] numbers = new int[SLOTS_MIN];
     private int size;
+    /** The updates whose arrival times are recorded, by number. */
+    private final BitSet timed = new BitSet();
 
     /** The counts of one shard. */
     private final class ShardCounts implements EventSink {
         private long[] counts = new long[1];
         private long[] lastNanos = new long[1];
+        /** The arrival times that have not been drained, by update. */
+        private final Map<Integer, LongStream.Builder> arrivals = new HashMap<>();
 
         @Override
         public void observe(int agent, long nowNanos, Event event) {
@@ -38,6 +47,9 @@ public final class SpreadLog implements EventSink.Factory {
                 }
                 counts[number]++;
                 lastNanos[number] = Math.max(lastNanos[number], nowNanos);
+                if (timed.get(number)) {
+                    arrivals.computeIfAbsent(number, _ -> LongStream.builder()).add(nowNanos);
+                }
             }
         }
     }
@@ -77,6 +89,21 @@ public final class SpreadLog implements EventSink.Factory {
             last = Math.max(last, number < part.lastNanos.length ? part.lastNanos[number] : 0);
         }
         return last;
+    }
+
+    /** Starts or stops recording when each agent applies an update. */
+    public void setTimed(int number, boolean recorded) {
+        timed.set(number, recorded);
+    }
+
+    /** Returns the sorted times at which agents have applied an update since the last call. */
+    public long[] drainArrivals(int number) {
+        return parts.stream()
+                .map(part -> part.arrivals.remove(number))
+                .filter(Objects::nonNull)
+                .flatMapToLong(LongStream.Builder::build)
+                .sorted()
+                .toArray();
     }
 
     private int find(long version, long owner) {

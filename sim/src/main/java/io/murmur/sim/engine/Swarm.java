@@ -24,6 +24,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,6 @@ public final class Swarm implements AutoCloseable {
     private final Population population;
     private final Plan.Layout layout;
     private final Shard[] shards;
-    private final ChunkPool chunks = new ChunkPool();
     private final WorkerPool workers;
     private final Timing timing;
     private final IdealSigner seals;
@@ -68,12 +68,12 @@ public final class Swarm implements AutoCloseable {
             case NETWORK -> new Continuous(EPOCH_NANOS, intervalNanos(), plan.conditions(), plan.pairsMax() > 0);
         };
         shards = new Shard[layout.shards()];
-        workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, chunks);
+        workers = new WorkerPool(Math.min(plan.threads(), shards.length), shards, layout, timing.slots());
         for (int i = 0; i < shards.length; i++) {
             EventSink sink = sinks.open(layout.first(i), layout.count(i));
-            shards[i] = new Shard(plan, population, i, timing.slots(), timing, sink, workers.caller());
+            shards[i] = new Shard(plan, population, i, timing, sink, workers.caller());
         }
-        timing.attach(shards, workers);
+        timing.attach(workers);
         seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
         factory = new AgentFactory(plan, population, seals);
         factory.equip(shards);
@@ -307,6 +307,13 @@ public final class Swarm implements AutoCloseable {
         return timing.rounds() - startRound;
     }
 
+    /** Returns {@link #rounds} with the elapsed part of a continuous one. Another thread may get an earlier value. */
+    public double roundsWithFraction() {
+        return plan.timing() == TimingKind.LOCKSTEP
+                ? (double) rounds()
+                : (double) (nowNanos() - EPOCH_NANOS - startRound * intervalNanos()) / intervalNanos();
+    }
+
     /** Returns the number of gossip intervals since the swarm was created. */
     public long age() {
         return timing.rounds();
@@ -344,6 +351,12 @@ public final class Swarm implements AutoCloseable {
     /** Returns an agent, running or not, or null if it has never started. */
     public @Nullable Agent agent(int index) {
         return shardOf(index).agent(localIndex(index));
+    }
+
+    /** Passes every agent's index to an action, on all threads. The action must not change agents. */
+    public void inspect(IntConsumer action) {
+        workers.each(shard ->
+                IntStream.range(shard.first(), shard.first() + shard.count()).forEach(action));
     }
 
     public boolean running(int index) {
@@ -399,7 +412,7 @@ public final class Swarm implements AutoCloseable {
         for (Shard shard : shards) {
             sum.add(shard.counters());
         }
-        return new SwarmCounters(sum, chunks.bytes(), workers.cpuNanos());
+        return new SwarmCounters(sum, workers.mailBytes(), workers.cpuNanos());
     }
 
     /** Returns the run hash so far: a fingerprint of every agent's inputs and current state. */
@@ -437,7 +450,7 @@ public final class Swarm implements AutoCloseable {
     }
 
     private SwarmSnapshot snapshot() {
-        return new SwarmSnapshot(this, shards, timing, factory);
+        return new SwarmSnapshot(this, shards, workers, timing, factory);
     }
 
     /** The checkpointed state that belongs to no shard. */

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Saves a swarm between intervals, or restores it into a swarm without agents. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record SwarmSnapshot(Swarm swarm, Shard[] shards, Timing timing, AgentFactory factory) {
+record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing timing, AgentFactory factory) {
     /** The packages of values that agents share. Every other kernel object belongs to a single agent. */
     private static final Set<String> SHARED = Set.of(
             "io.murmur.protocol.merkle",
@@ -33,6 +33,7 @@ record SwarmSnapshot(Swarm swarm, Shard[] shards, Timing timing, AgentFactory fa
         factory.registerExternals(shards, graph);
         graph.write(to, timing.snapshot());
         graph.write(to, swarm.globals());
+        graph.write(to, workers.inFlight());
         graph.write(to, factory.snapshot());
         for (Shard shard : shards) {
             graph.write(to, shard.snapshot());
@@ -48,6 +49,9 @@ record SwarmSnapshot(Swarm swarm, Shard[] shards, Timing timing, AgentFactory fa
         factory.registerExternals(shards, graph);
         timing.restore(graph.read(from));
         swarm.globals(graph.read(from));
+        for (Outbox.InFlight datagram : graph.<Outbox.InFlight[]>read(from)) {
+            workers.caller().outbox.restore(datagram);
+        }
         factory.restore(graph.read(from));
         for (Shard shard : shards) {
             shard.restore(graph.<ShardSnapshot>read(from));

@@ -5,11 +5,11 @@ import io.murmur.sim.network.NetworkConditions;
 
 /** A time model. It advances simulated time and decides when datagrams arrive and timers fire. */
 interface Timing {
-    /** Returns the number of delivery slots that each shard needs. */
+    /** Returns the number of delivery slots that it needs. */
     int slots();
 
-    /** Sets the shards and their worker pool. Called once. */
-    void attach(Shard[] shards, WorkerPool workers);
+    /** Sets the worker pool. Called once. */
+    void attach(WorkerPool workers);
 
     /** Sets the network conditions from now on. */
     void conditions(NetworkConditions conditions);

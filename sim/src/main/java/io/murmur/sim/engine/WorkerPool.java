@@ -2,6 +2,7 @@ package io.murmur.sim.engine;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ final class WorkerPool implements AutoCloseable {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Shard[] shards;
+    private final ChunkPool chunks = new ChunkPool();
     private final Worker[] workers;
     private final Thread[] threads;
     private final AtomicInteger next = new AtomicInteger();
@@ -27,12 +29,12 @@ final class WorkerPool implements AutoCloseable {
     private volatile @Nullable Throwable failure;
     private Consumer<Shard> task = shard -> {};
 
-    WorkerPool(int size, Shard[] shards, ChunkPool pool) {
+    WorkerPool(int size, Shard[] shards, Plan.Layout layout, int slots) {
         this.shards = shards;
         workers = new Worker[size];
         threads = new Thread[size - 1];
         for (int i = 0; i < size; i++) {
-            workers[i] = new Worker(pool);
+            workers[i] = new Worker(chunks, layout, slots);
         }
         for (int i = 0; i < threads.length; i++) {
             Worker worker = workers[i + 1];
@@ -63,6 +65,40 @@ final class WorkerPool implements AutoCloseable {
         if (thrown != null) {
             throw new IllegalStateException("a shard failed", thrown);
         }
+    }
+
+    /** Runs a task on every shard, with the shard's datagrams of a slot in its worker's inbox. Then empties the slot. */
+    void deliver(int slot, Consumer<Shard> work) {
+        each(shard -> {
+            Worker worker = shard.worker();
+            worker.inbox.gather(workers, slot, shard.index(), shard.count());
+            work.accept(shard);
+            for (Worker sender : workers) {
+                DatagramQueue queue = sender.outbox.queue(slot, shard.index());
+                if (queue != null) {
+                    queue.clear(worker.cache); // the next shard's responses reuse the chunks while they are cached
+                }
+            }
+        });
+        for (Worker worker : workers) {
+            worker.outbox.close(slot);
+        }
+    }
+
+    boolean hasDatagrams(int slot) {
+        return Arrays.stream(workers).anyMatch(worker -> worker.outbox.queue(slot, 0) != null);
+    }
+
+    /** Copies the datagrams in flight for a checkpoint. */
+    Outbox.InFlight[] inFlight() {
+        return Arrays.stream(workers)
+                .flatMap(worker -> worker.outbox.inFlight().stream())
+                .toArray(Outbox.InFlight[]::new);
+    }
+
+    /** Returns the memory that is reserved for datagrams in flight. */
+    long mailBytes() {
+        return chunks.bytes();
     }
 
     /** Returns the calling thread's worker, for work between steps. */

@@ -1,5 +1,6 @@
 package io.murmur.sim.forecast;
 
+import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.network.Latency;
@@ -69,16 +70,19 @@ public record SwarmSpec(
     Plan plan(long seed, int threads) {
         Regions regions = new Regions(zones, block(), zones > 1, between);
         NetworkConditions conditions = new NetworkConditions(seed, loss, 0, 0, within, regions, List.of());
+        HierarchySettings tree = settings.hierarchy();
+        boolean elected = tree != null && Plan.canStartElected(agents, tree);
         return new Plan(
                         agents,
                         agents,
                         settings.settings(),
-                        settings.hierarchy(),
+                        tree,
                         TimingKind.NETWORK,
                         seed,
                         threads,
                         Plan.shardSize(agents, TimingKind.NETWORK),
                         conditions)
+                .withStart(elected ? Plan.Start.AT_REST : Plan.Start.FORMED)
                 .withPairs(settings.pairsMax());
     }
 }

@@ -16,7 +16,6 @@ import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.footprint.Footprint;
 import io.murmur.sim.footprint.FootprintMeter;
-import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Operation;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ public final class Operations {
         groupMax = Objects.requireNonNull(scenario.hierarchy()).formation().groupMax();
         Bounds bounds = Bounds.of(
                 swarm.plan().settings(), groupMax, scenario.network().lossMax(), true, scenario.degradesLocalHealth());
-        boolean inPlace = scenario.bootstrap() == Bootstrap.ELECTED || swarm.age() > 0;
+        boolean inPlace = scenario.bootstrap().isAtRest() || swarm.age() > 0;
         boolean settled = swarm.age() == 0 && (inPlace || scenario.facts().perAgent() == 0);
         truth = new Truth(swarm, bounds.deathRounds(), settled);
         facts = new FactPublisher(swarm, scenario.facts());

@@ -10,6 +10,7 @@ import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.FaultSummary;
 import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.Incident;
+import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.Metric;
@@ -140,6 +141,7 @@ public final class JsonResults {
         rounds.put("p99", result.rounds().p99());
         rounds.put("p9999", result.rounds().p9999());
         rounds.put("p100", result.rounds().p100());
+        putTimes(result.nanos(), node.putObject("millis"));
         putUpdates(result, node.putObject("updates"));
         node.put("elapsedRounds", result.elapsedRounds());
         node.put("datagramsPerAgent", result.datagramsPerAgent());
@@ -191,9 +193,21 @@ public final class JsonResults {
         updates.put("p50", known(result.updates().p50()));
         updates.put("p99", known(result.updates().p99()));
         updates.put("max", known(result.updates().max()));
-        boolean isTimed =
-                result.timing() != TimingKind.LOCKSTEP && result.updates().held() > 0;
-        updates.put("maxMillis", isTimed ? (Double) (result.updates().maxNanos() / 1e6) : null);
+        boolean isTimed = result.timing() != TimingKind.LOCKSTEP;
+        updates.put("p50Millis", isTimed ? millis(result.updates().p50Nanos()) : null);
+        updates.put("p99Millis", isTimed ? millis(result.updates().p99Nanos()) : null);
+        updates.put("maxMillis", isTimed ? millis(result.updates().maxNanos()) : null);
+    }
+
+    private static void putTimes(Reach times, ObjectNode node) {
+        node.put("p50", millis(times.p50()));
+        node.put("p99", millis(times.p99()));
+        node.put("p9999", millis(times.p9999()));
+        node.put("p100", millis(times.p100()));
+    }
+
+    private static @Nullable Double millis(long nanos) {
+        return nanos < 0 ? null : nanos / 1e6;
     }
 
     private static void put(Incident incident, ObjectNode node) {

@@ -4,14 +4,18 @@ import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.Growth;
+import io.murmur.sim.run.Options;
+import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.Updates;
+import io.murmur.sim.scenario.Bootstrap;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Prints human-readable results, with a reference value beside each figure that has one. */
 public final class ResultTable {
@@ -23,9 +27,12 @@ public final class ResultTable {
     private static final int VERDICTS_MAX = 3;
 
     private final PrintWriter out;
+    private final @Nullable Bootstrap bootstrap;
 
-    public ResultTable(PrintWriter out) {
+    /** Takes a null {@code bootstrap} if the swarm was restored from a file. */
+    public ResultTable(PrintWriter out, @Nullable Bootstrap bootstrap) {
         this.out = out;
+        this.bootstrap = bootstrap;
     }
 
     /** Prints one run. */
@@ -41,7 +48,7 @@ public final class ResultTable {
             row("entries received per agent", number(result.payloadsPerAgent()), "minimum: 1 per update");
         }
         if (result.costs() != null) {
-            print(result.costs(), wrote);
+            print(result.costs(), wrote, result.options().end());
         }
         if (result.growth() != null) {
             print("rounds to elect all group leaders", result.growth().groups());
@@ -54,7 +61,7 @@ public final class ResultTable {
                     number(result.greetingsPerAgent()),
                     whole(result.greetingBytesPerAgent()) + " bytes; included above");
         }
-        if (result.heapBytesPerAgent() > 0 && result.agents() >= HEAP_AGENTS_MIN) {
+        if (result.options().measuresHeap() && result.agents() >= HEAP_AGENTS_MIN) {
             String mail = "plus up to " + whole(result.mailBytesPerAgent()) + " for datagrams in flight";
             row("heap bytes per agent", whole(result.heapBytesPerAgent()), mail);
         }
@@ -77,22 +84,40 @@ public final class ResultTable {
     }
 
     private void spread(Result result) {
+        if (result.timing() == TimingKind.LOCKSTEP) {
+            spreadInRounds(result);
+        } else {
+            spreadInTime(result);
+        }
+    }
+
+    private void spreadInRounds(Result result) {
         row("rounds to reach 50 % of agents", rounds(result.rounds().p50()), "");
         row("rounds to reach 99 %", rounds(result.rounds().p99()), "");
         row("rounds to reach 99.99 %", rounds(result.rounds().p9999()), "");
         row("rounds to reach all agents", rounds(result.rounds().p100()), theory(result));
-        if (hasTime(result)) {
-            String which = result.updates().count() > 1 ? "the slowest update" : "";
-            row("time to reach all agents", millis((double) result.updates().maxNanos()), which);
-        }
-        if (result.updates().count() > 1) {
-            print(result.updates());
+        Updates updates = result.updates();
+        if (updates.count() > 1) {
+            count(updates);
+            row("rounds per update, median", rounds(updates.p50()), "");
+            row("rounds, 99th percentile", rounds(updates.p99()), "");
+            row("rounds, worst", rounds(updates.max()), "");
         }
     }
 
-    /** In lockstep timing only rounds are meaningful. */
-    private static boolean hasTime(Result result) {
-        return result.timing() != TimingKind.LOCKSTEP && result.rounds().p100() >= 0;
+    private void spreadInTime(Result result) {
+        Reach times = result.nanos();
+        Updates updates = result.updates();
+        row("time to reach 50 % of agents", millis(times.p50()), updates.count() > 1 ? "the slowest update" : "");
+        row("time to reach 99 %", millis(times.p99()), "");
+        row("time to reach 99.99 %", millis(times.p9999()), "");
+        row("time to reach all agents", millis(times.p100()), "");
+        if (updates.count() > 1) {
+            count(updates);
+            row("time per update, median", millis(updates.p50Nanos()), "");
+            row("time, 99th percentile", millis(updates.p99Nanos()), "");
+            row("time, worst", millis(updates.maxNanos()), "");
+        }
     }
 
     private void heading(Result result, String seeds) {
@@ -109,20 +134,34 @@ public final class ResultTable {
                 Percent.of(result.loss()),
                 seeds,
                 FaultDescriptions.plural(result.options().threads(), "thread")));
+        if (bootstrap != null && bootstrap != Bootstrap.SEEDS) {
+            line(start(bootstrap, result.costs() != null));
+        }
         out.println();
     }
 
-    private void print(Updates updates) {
-        String held = updates.held() < updates.count() ? "only " + whole(updates.held()) + " reached all agents" : "";
-        row("updates", whole(updates.count()), held);
-        row("rounds per update, median", rounds(updates.p50()), "");
-        row("rounds, 99th percentile", rounds(updates.p99()), "");
-        row("rounds, worst", rounds(updates.max()), "");
+    /** A swarm at rest needs more rounds than one that is awake, so the result states which it shows. */
+    private static String start(Bootstrap bootstrap, boolean isTree) {
+        if (isTree) {
+            return bootstrap.isAtRest()
+                    ? "The tree starts at rest, with its leaders elected. To elect them first: --bootstrap known"
+                    : "The tree starts wide awake, and elects its leaders. For one at rest: --bootstrap elected";
+        }
+        return bootstrap.isAtRest()
+                ? "The swarm starts at rest, as a real one between writes. For one wide awake: --bootstrap known"
+                : "The swarm starts wide awake. A real one is at rest between writes: --bootstrap resting";
     }
 
-    private void print(Costs costs, boolean wrote) {
-        if (wrote) {
-            boolean fellQuiet = costs.roundsUntilQuiet() >= 0;
+    private void count(Updates updates) {
+        String held = updates.held() < updates.count() ? "only " + whole(updates.held()) + " reached all agents" : "";
+        row("updates", whole(updates.count()), held);
+    }
+
+    private void print(Costs costs, boolean wrote, Options.End end) {
+        boolean fellQuiet = costs.roundsUntilQuiet() >= 0;
+        if (wrote && !fellQuiet && end == Options.End.HELD) {
+            row("rounds until quiet", "not measured", "needs --until quiet");
+        } else if (wrote) {
             String quiet = fellQuiet ? "no agent offers or resends it any more" : "the run ended first";
             row("rounds until quiet", rounds(costs.roundsUntilQuiet()), quiet);
             row("datagrams per agent until quiet", number(costs.datagramsPerAgentUntilQuiet()), "");
@@ -161,7 +200,7 @@ public final class ResultTable {
         if (results.stream().anyMatch(ResultTable::wrote) && (rounds == null || rounds.runs() < results.size())) {
             row("runs that reached all agents", whole(rounds == null ? 0 : rounds.runs()), "of " + results.size());
         }
-        if (rounds != null) {
+        if (rounds != null && first.timing() == TimingKind.LOCKSTEP) {
             row("rounds to reach all agents, mean", number(rounds.mean()), theory(first));
             row(
                     "rounds, 99th percentile",
@@ -169,17 +208,16 @@ public final class ResultTable {
                     rounds.runs() < 100 ? "equals the worst below 100 runs" : "");
             row("rounds, worst", rounds(rounds.max()), "");
         }
-        List<Result> timed = results.stream().filter(ResultTable::hasTime).toList();
-        if (!timed.isEmpty()) {
-            row(
-                    "time to reach all agents, mean",
-                    millis(mean(timed, run -> (double) run.updates().maxNanos())),
-                    "");
-        }
+        times(results.stream()
+                .map(Result::nanos)
+                .filter(times -> times.p100() >= 0)
+                .toList());
         row("datagrams sent per agent, mean", number(mean(results, Result::datagramsPerAgent)), "");
         row("entries received per agent", number(mean(results, Result::payloadsPerAgent)), "");
         if (first.costs() != null) {
-            costs(results.stream().map(Result::costs).filter(Objects::nonNull).toList());
+            costs(
+                    results.stream().map(Result::costs).filter(Objects::nonNull).toList(),
+                    first.options().end());
         }
         new OperationTable(out).print(results);
         new ProgramTable(out).print(results);
@@ -200,9 +238,20 @@ public final class ResultTable {
         out.flush();
     }
 
-    private void costs(List<Costs> all) {
-        row("datagrams per agent until quiet", number(mean(all, Costs::datagramsPerAgentUntilQuiet)), "");
-        row("entries received until quiet", number(mean(all, Costs::payloadsPerAgentUntilQuiet)), "");
+    private void times(List<Reach> all) {
+        if (!all.isEmpty()) {
+            row("time to reach 50 % of agents, mean", millis(Math.round(mean(all, Reach::p50))), "");
+            row("time to reach 99 %, mean", millis(Math.round(mean(all, Reach::p99))), "");
+            row("time to reach all agents, mean", millis(Math.round(mean(all, Reach::p100))), "");
+            row("time, worst", millis(all.stream().mapToLong(Reach::p100).max().orElseThrow()), "");
+        }
+    }
+
+    private void costs(List<Costs> all, Options.End end) {
+        if (end == Options.End.QUIET) {
+            row("datagrams per agent until quiet", number(mean(all, Costs::datagramsPerAgentUntilQuiet)), "");
+            row("entries received until quiet", number(mean(all, Costs::payloadsPerAgentUntilQuiet)), "");
+        }
         int most = all.stream().mapToInt(Costs::datagramsMost).max().orElseThrow();
         int carrying = all.stream().mapToInt(Costs::payloadsMost).max().orElseThrow();
         row("peak datagrams per round", Integer.toString(most), "sent by one agent");
@@ -219,11 +268,10 @@ public final class ResultTable {
     }
 
     /**
-     * Returns the theoretical number of rounds. There is none for a growing swarm, or for network timing, in which an
-     * update travels several hops per round.
+     * Returns the theoretical number of rounds. There is none for a growing swarm.
      */
-    private static String theory(Result result) {
-        if (result.timing() != TimingKind.LOCKSTEP || result.places() > result.agents()) {
+    private String theory(Result result) {
+        if (result.places() > result.agents()) {
             return "";
         }
         if (result.costs() != null) {
@@ -231,7 +279,8 @@ public final class ResultTable {
             return "at least " + Theory.pushRoundsMin(result.agents(), fanout) + " with a fan-out of " + fanout;
         }
         int fanout = result.fanout() == 0 ? TUNED_FANOUT : result.fanout();
-        return String.format(Locale.ROOT, "theory: %.1f without loss", Theory.rounds(result.agents(), fanout));
+        String assumption = bootstrap == Bootstrap.RESTING ? "if wide awake" : "without loss";
+        return String.format(Locale.ROOT, "theory: %.1f %s", Theory.rounds(result.agents(), fanout), assumption);
     }
 
     private void row(String name, String value, String note) {
@@ -254,8 +303,8 @@ public final class ResultTable {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 
-    private static String millis(double nanos) {
-        return String.format(Locale.ROOT, "%,.1f ms", nanos / 1e6);
+    private static String millis(long nanos) {
+        return nanos < 0 ? "never" : String.format(Locale.ROOT, "%,.1f ms", nanos / 1e6);
     }
 
     private static String seconds(double value) {

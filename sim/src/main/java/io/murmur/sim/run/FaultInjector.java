@@ -219,8 +219,7 @@ final class FaultInjector {
     }
 
     private int join(Fault.Join join, long randomBits) {
-        int running = joined - crashed.size() - gone.size();
-        int joining = join.joining(running, joined, scenario.places());
+        int joining = join.joining(running(), joined, scenario.places());
         for (int i = 0; i < joining; i++) {
             List<Integer> seeds = join.first() ? first() : choice.members(mix(randomBits, i), SEEDS, joined);
             seedRefresher.start(joined + i, seeds, false);
@@ -265,6 +264,11 @@ final class FaultInjector {
     /** Returns how many agents a fault affected, or how many hostile datagrams it sent. */
     int hit(int number) {
         return hit[number];
+    }
+
+    /** Returns the number of agents that have started, and have neither crashed nor left. */
+    int running() {
+        return joined - crashed.size() - gone.size();
     }
 
     /** Returns the agents that crashed and have not restarted. */

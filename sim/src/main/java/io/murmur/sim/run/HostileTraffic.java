@@ -12,7 +12,7 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -150,13 +150,13 @@ final class HostileTraffic {
         }
 
         @Override
-        public DatagramWriter lend(Address to) {
+        public DatagramWriter lend(Endpoint to) {
             writer.lend(buffer, 0, BYTES_MAX);
             return writer;
         }
 
         @Override
-        public void send(Address to, DatagramWriter datagram) {
+        public void send(Endpoint to, DatagramWriter datagram) {
             byte[] bytes =
                     Arrays.copyOfRange(datagram.bytes(), datagram.offset(), datagram.offset() + datagram.length());
             corpus.add(bytes);

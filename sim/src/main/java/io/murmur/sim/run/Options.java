@@ -10,8 +10,9 @@ import io.murmur.sim.engine.TimingKind;
  * @param threads the number of worker threads, at least 1
  * @param shardSize agents per shard; 0 for the default
  * @param end the stop condition in a tree; a flat swarm stops when every agent has every update
+ * @param measuresHeap whether to measure the heap, which takes two full garbage collections
  */
-public record Options(long seed, int threads, int shardSize, End end) {
+public record Options(long seed, int threads, int shardSize, End end, boolean measuresHeap) {
     /** The stop condition of a run in a tree. */
     public enum End {
         /** Every agent has every write, and all other expectations are decided. */
@@ -26,9 +27,18 @@ public record Options(long seed, int threads, int shardSize, End end) {
         }
     }
 
+    /** Creates options for a run that does not measure the heap. */
+    public Options(long seed, int threads, int shardSize, End end) {
+        this(seed, threads, shardSize, end, false);
+    }
+
     /** Creates options for a run that continues until the swarm is quiet. */
     public Options(long seed, int threads, int shardSize) {
         this(seed, threads, shardSize, End.QUIET);
+    }
+
+    public Options measuringHeap() {
+        return new Options(seed, threads, shardSize, end, true);
     }
 
     /** Returns the shard size for a swarm of the given capacity. */

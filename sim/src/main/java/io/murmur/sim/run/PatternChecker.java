@@ -63,7 +63,7 @@ final class PatternChecker implements SwarmPatterns.Listener, IntSupplier {
 
             @Override
             public boolean observesExchanges() {
-                return delegate.observesExchanges();
+                return true; // the detector takes its time from events
             }
         };
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param fanout contacts per round; 0 if the agents tune it
  * @param loss the initial fraction of datagrams lost
  * @param rounds the rounds that the slowest update took to reach fractions of the live agents
+ * @param nanos the same in nanoseconds; -1 in lockstep timing
  * @param updates the distribution of rounds over all updates
  * @param elapsedRounds the length of the run in rounds
  * @param datagramsPerAgent datagrams sent since the first write, including lost ones
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param greetingsPerAgent how many of those datagrams were greetings, which establish pair keys
  * @param greetingBytesPerAgent their size
  * @param heapBytesPerAgent the heap used by agents, their state, rosters and timers: live heap after a final
- *     collection, less the heap before the swarm was created and the buffers for datagrams in flight; 0 if the
- *     scenario has operations
+ *     collection, less the heap before the swarm was created and the buffers for datagrams in flight; 0 if it was
+ *     not measured
  * @param mailBytesPerAgent the peak size of the buffers for datagrams in flight
  * @param events the number of inputs processed: datagrams, timers and commands
  * @param cpuNanosPerEvent CPU time of all threads per input, including spinning at barriers
@@ -51,7 +52,8 @@ public record Result(
         TimingKind timing,
         double loss,
         Options options,
-        Rounds rounds,
+        Reach rounds,
+        Reach nanos,
         Updates updates,
         long elapsedRounds,
         double datagramsPerAgent,

@@ -168,9 +168,10 @@ public final class Simulation {
             OperationTracer telemetry,
             RunObserver observer,
             Checkpointer checkpointer) {
+        progress.settingUp();
         long startNanos = System.nanoTime();
-        long heap = heap();
-        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), observer);
+        long heap = options.measuresHeap() ? heap() : 0;
+        UpdateTracker tracker = new UpdateTracker(isCounted(scenario), plan.timing(), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
@@ -190,8 +191,9 @@ public final class Simulation {
      */
     public static Result resume(
             SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
+        progress.settingUp();
         long startNanos = System.nanoTime();
-        long heap = heap();
+        long heap = options.measuresHeap() ? heap() : 0;
         OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
         ObjectGraph graph = Swarm.graph();
         try (Input from = saved.content(graph)) {
@@ -202,7 +204,7 @@ public final class Simulation {
             Plan plan = plan(old, next == null ? old : next, options, null);
             if (next != null) {
                 boolean counted = saved.head().whole() && isCounted(next);
-                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, RunObserver.NONE));
+                watchers = RunMonitors.of(next, plan, new UpdateTracker(counted, plan.timing(), RunObserver.NONE));
             }
             EventSink.Factory sinks = watchers.sinks(next == null ? old : next, telemetry, RunObserver.NONE);
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
@@ -261,7 +263,7 @@ public final class Simulation {
                 options.threads(),
                 options.shardSize(scenario.places(), scenario.timing()),
                 now.network().conditions(options.seed()),
-                scenario.bootstrap() == Bootstrap.ELECTED ? Plan.Start.ELECTED : Plan.Start.FORMED,
+                scenario.bootstrap().isAtRest() ? Plan.Start.AT_REST : Plan.Start.FORMED,
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
                 scenario.needsExtension(),
@@ -275,6 +277,8 @@ public final class Simulation {
     }
 
     private void runRounds(Progress progress, Checkpointer checkpointer) {
+        progress.started(Progress.Schedule.of(scenario, roundsMax), swarm::roundsWithFraction);
+        progress.passed(injector.running(), tracker.holders());
         while (!settled && !hasFailed() && swarm.rounds() < roundsMax) {
             checkpointer.saveIfDue(this, swarm.rounds(), false);
             round();
@@ -286,13 +290,14 @@ public final class Simulation {
             recordGrowth();
             check();
             observer.onRound(swarm);
-            progress.passed(swarm.rounds(), roundsMax, tracker.holders(), tracker.live());
+            progress.passed(tracker.live() > 0 ? tracker.live() : injector.running(), tracker.holders());
             settled = swarm.rounds() > scenario.quiescentFrom()
                     && (operations == null || operations.isOver())
                     && checks.settled()
                     && (programs == null
                             || programs.finish(() -> quiet.quiet() && ConvergenceChecker.disagreeing(view) == 0));
         }
+        progress.finishing();
     }
 
     /** Returns whether a program has thrown, which ends the run before its expectations can be judged. */
@@ -359,8 +364,7 @@ public final class Simulation {
         checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
-        boolean collects = scenario.operations().isEmpty(); // a full collection takes longer than a question
-        double heapBytes = collects ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
+        double heapBytes = options.measuresHeap() ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
         if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
             checkers.check(view);
         }
@@ -383,6 +387,7 @@ public final class Simulation {
                 scenario.network().loss(),
                 options,
                 tracker.slowest(),
+                tracker.slowestNanos(),
                 tracker.distribution(),
                 elapsed,
                 (figures.sent() - before.sent()) * perAgent,

@@ -8,8 +8,10 @@ import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.SpreadLog;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.TimingKind;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ final class UpdateTracker {
 
     private final SpreadLog log = new SpreadLog();
     private final boolean counted;
+    private final boolean timed;
     private final RunObserver observer;
     private final List<Update> all = new ArrayList<>();
     private final List<Update> open = new ArrayList<>();
@@ -37,6 +40,7 @@ final class UpdateTracker {
         private final long writtenRound;
         private final long writtenNanos;
         private final long[] reached = new long[SHARES.length];
+        private final long[] reachedNanos = new long[SHARES.length];
         private long holders;
         private long spreadNanos;
         private boolean lost;
@@ -47,6 +51,7 @@ final class UpdateTracker {
             this.writtenRound = writtenRound;
             this.writtenNanos = writtenNanos;
             Arrays.fill(reached, -1);
+            Arrays.fill(reachedNanos, -1);
         }
 
         Entry entry() {
@@ -65,6 +70,23 @@ final class UpdateTracker {
         /** Returns the rounds from the write until all live agents had it, or -1. */
         long rounds() {
             return reached[SHARES.length - 1];
+        }
+
+        /**
+         * Records the fractions of the live agents that the update has reached in this round.
+         *
+         * @param arrivals the sorted times at which agents applied it in this round
+         */
+        private void recordShares(long round, long live, long[] arrivals) {
+            for (int i = 0; i < SHARES.length; i++) {
+                long surplus = holders - (long) Math.ceil(SHARES[i] * live);
+                if (reached[i] < 0 && surplus >= 0 && holders > 0) {
+                    reached[i] = round - writtenRound;
+                    // without such an arrival, the fraction was reached because other agents stopped
+                    int decisive = (int) (arrivals.length - 1 - surplus);
+                    reachedNanos[i] = decisive >= 0 ? arrivals[decisive] - writtenNanos : spreadNanos;
+                }
+            }
         }
 
         private boolean done() {
@@ -101,9 +123,11 @@ final class UpdateTracker {
      * Creates a tracker.
      *
      * @param counted whether counting the agents that apply an update is sufficient
+     * @param timing the time model; only network timing has times to record
      * @param observer receives the number of holders of each update
      */
-    UpdateTracker(boolean counted, RunObserver observer) {
+    UpdateTracker(boolean counted, TimingKind timing, RunObserver observer) {
+        this.timed = timing == TimingKind.NETWORK;
         this.counted = counted;
         this.observer = observer;
     }
@@ -116,6 +140,7 @@ final class UpdateTracker {
     void wrote(Entry entry, int writer, long round, long nowNanos) {
         observer.onWorkloadWrite(entry, writer, nowNanos);
         Update update = new Update(entry, log.track(entry), round, nowNanos);
+        log.setTimed(update.number, timed);
         all.add(update);
         open.add(update);
     }
@@ -132,14 +157,11 @@ final class UpdateTracker {
         for (Update update : open) {
             holders = counted ? log.holders(update.number) : holders(cohorts, update.entry);
             update.holders = holders;
+            update.recordShares(swarm.rounds(), live, log.drainArrivals(update.number));
             update.spreadNanos = Math.max(0, log.lastNanos(update.number) - update.writtenNanos);
             update.lost = holders == 0 && !isHeldAsleep(swarm, update.entry);
             observer.onSpread(update.entry, holders, live);
-            for (int i = 0; i < SHARES.length; i++) {
-                if (update.reached[i] < 0 && holders >= Math.ceil(SHARES[i] * live) && holders > 0) {
-                    update.reached[i] = swarm.rounds() - update.writtenRound;
-                }
-            }
+            log.setTimed(update.number, timed && !update.done());
         }
         open.removeIf(Update::done);
     }
@@ -270,22 +292,27 @@ final class UpdateTracker {
                 updates.stream()
                         .filter(update -> update.rounds() >= 0)
                         .mapToLong(update -> update.spreadNanos)
-                        .max()
-                        .orElse(-1));
+                        .toArray());
     }
 
     /** Returns the rounds of the slowest update. */
-    Rounds slowest() {
+    Reach slowest() {
         @Nullable Update slowest = null;
         for (Update update : updates()) {
             if (slowest == null || slower(update, slowest)) {
                 slowest = update;
             }
         }
-        if (slowest == null) {
-            return new Rounds(-1, -1, -1, -1);
-        }
-        return new Rounds(slowest.reached[0], slowest.reached[1], slowest.reached[2], slowest.reached[3]);
+        return slowest == null ? Reach.NEVER : Reach.of(slowest.reached);
+    }
+
+    /** Returns the nanoseconds of the update that took longest. Lockstep timing has none. */
+    Reach slowestNanos() {
+        return updates().stream()
+                .filter(_ -> timed)
+                .max(Comparator.comparingLong(update -> update.rounds() < 0 ? Long.MAX_VALUE : update.spreadNanos))
+                .map(update -> Reach.of(update.reachedNanos))
+                .orElse(Reach.NEVER);
     }
 
     private static boolean slower(Update one, Update other) {

@@ -89,6 +89,16 @@ record Key<T>(String name, String component, KeyHelp help, Function<Section, T> 
                 .map(word -> Enum.valueOf(type, word.toUpperCase(Locale.ROOT)), Key::lowerCase);
     }
 
+    /** Creates a key for an enum constant whose default depends on other keys, as {@code fallback} describes. */
+    static <E extends Enum<E>> Key<E> dependentConstant(
+            String name, String fallback, E example, String meaning, Function<Section, E> byDefault) {
+        Key<E> stated = constant(name, example, meaning);
+        KeyHelp help =
+                new KeyHelp(fallback, stated.help.range(), false, meaning, lowerCase(example), List.of(), List.of());
+        return of(name, help, section -> (section.has(name) ? stated.reader : byDefault).apply(section))
+                .encodedBy((_, value) -> lowerCase(value));
+    }
+
     /** Creates the key under which a group is nested. {@code fallback} describes its default, and may be empty. */
     static <R> Key<R> nested(KeyGroup<R> group, String fallback) {
         KeyHelp help = KeyHelp.ofNested(fallback, group.meaning(), group.example(), group.keys(), List.of());

@@ -22,7 +22,7 @@ final class OperationKeys {
     static final KeyGroup<FactPlan> FACTS = KeyGroup.of(
             "facts",
             FactPlan.class,
-            "What every agent of a tree publishes in its group. With `bootstrap: elected`, it is in place at the start.",
+            "What every agent of a tree publishes in its group. In an elected tree, it is in place at the start.",
             "",
             Key.integer("tags", 0, 0, TAGS_MAX, "the number of tags per agent, named `tag0`, `tag1` and so on"),
             Key.integer(

@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import static io.murmur.sim.engine.Plan.ELECTED_AGENTS_MAX;
 import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
 
 import io.murmur.hierarchical.group.HierarchySettings;
@@ -56,11 +57,10 @@ public record Scenario(
     private static final int FANOUT_DEFAULT = 3;
     /** Rounds that a preformed tree needs to elect its leaders and settle. */
     private static final int SETTLE_ROUNDS = 15;
+    /** Rounds that an update may need in addition if it has to wake the swarm. */
+    private static final int WAKE_ROUNDS = 15;
     /** The interval between state comparisons when updates spread along a tree. */
     private static final long QUIET_NANOS = 8_000_000_000L;
-
-    /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
-    private static final int ELECTED_AGENTS_MAX = 1_280_000;
 
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
@@ -76,8 +76,8 @@ public record Scenario(
             throw new IllegalArgumentException(
                     "bootstrap elected needs topology hierarchical: a flat swarm has no leaders");
         }
-        if (bootstrap == Bootstrap.ELECTED && agents > ELECTED_AGENTS_MAX) {
-            throw new IllegalArgumentException("bootstrap elected takes at most " + ELECTED_AGENTS_MAX + " agents");
+        if (bootstrap.isAtRest() && topology == Topology.HIERARCHICAL && agents > ELECTED_AGENTS_MAX) {
+            throw new IllegalArgumentException("an elected tree takes at most " + ELECTED_AGENTS_MAX + " agents");
         }
         if (network.regions().count() > Ways.REGIONS_MAX
                 && faults.stream()
@@ -159,6 +159,11 @@ public record Scenario(
         return Theory.roundsMax(agents, fanout > 0 ? fanout : FANOUT_DEFAULT, loss);
     }
 
+    /** Returns the rounds to allow for one update after this scenario's start. */
+    private int roundsNeeded(int size, int contacts, double loss) {
+        return roundsMax(size, contacts, loss) + (bootstrap == Bootstrap.RESTING ? WAKE_ROUNDS : 0);
+    }
+
     /**
      * Returns a copy with a different initial number of agents, and the same number of joins. If the swarm grows by a
      * share per round, {@code number} is its final size instead.
@@ -170,7 +175,7 @@ public record Scenario(
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.agents = number;
         copy.places = number + places - agents;
-        copy.roundsMax = Math.max(roundsMax, roundsMax(number, fanout, network.loss()));
+        copy.roundsMax = Math.max(roundsMax, roundsNeeded(number, fanout, network.loss()));
         return copy.build();
     }
 
@@ -222,7 +227,7 @@ public record Scenario(
                 fanout,
                 others.timing,
                 others.seed,
-                Math.max(roundsMax, roundsMax(others.agents, fanout, network.loss())),
+                Math.max(roundsMax, others.roundsNeeded(others.agents, fanout, network.loss())),
                 others.tuning,
                 new Network(
                         network.loss(), network.duplication(), network.reordering(), links.latency(), links.regions()),
@@ -269,9 +274,10 @@ public record Scenario(
         return copy.build();
     }
 
-    /** Returns a copy with another topology. In a tree, writes are delayed until leaders are elected. */
+    /** Returns a copy with another topology. If the tree has to elect its leaders, writes wait for that. */
     public Scenario withTopology(Topology kind) {
-        int settle = kind == Topology.HIERARCHICAL && topology == Topology.FLAT ? SETTLE_ROUNDS : 0;
+        boolean elects = kind == Topology.HIERARCHICAL && topology == Topology.FLAT && !bootstrap.isAtRest();
+        int settle = elects ? SETTLE_ROUNDS : 0;
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.topology = kind;
         copy.roundsMax = roundsMax + settle;
@@ -283,6 +289,7 @@ public record Scenario(
     public Scenario withBootstrap(Bootstrap kind) {
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.bootstrap = kind;
+        copy.roundsMax += kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0;
         copy.topology = kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology;
         return copy.build();
     }
@@ -295,7 +302,7 @@ public record Scenario(
 
     public Scenario withLoss(double share) {
         ScenarioBuilder copy = new ScenarioBuilder(this);
-        copy.roundsMax = Math.max(roundsMax, roundsMax(agents, fanout, share));
+        copy.roundsMax = Math.max(roundsMax, roundsNeeded(agents, fanout, share));
         copy.network = network.withLoss(share);
         return copy.build();
     }

@@ -39,17 +39,28 @@ final class ScenarioKeys {
                     "roundsMax", 100, 1, ROUNDS_MAX, "the maximum length of the run, in rounds")
             .alwaysWritten();
 
+    private static final Key<Topology> TOPOLOGY =
+            Key.constant("topology", Topology.FLAT, "`flat`, or `hierarchical`: a tree of groups");
+    static final Key<Bootstrap> BOOTSTRAP = Key.dependentConstant(
+                    "bootstrap",
+                    "`elected` in a tree, else `known`",
+                    Bootstrap.KNOWN,
+                    "`known`: agents know their peers and are wide awake, and a tree has yet to elect; `seeds`: all"
+                            + " start at once and know a few seeds; `resting`: the swarm has long been idle;"
+                            + " `elected`: a resting tree",
+                    ScenarioKeys::defaultBootstrap)
+            .omittedIf(
+                    Scenario.class,
+                    scenario -> scenario.bootstrap()
+                            == Bootstrap.defaultFor(scenario.topology(), scenario.agents(), scenario.tuning()));
+
     /** The top-level keys with scalar values. */
     static final List<Key<?>> SWARM = List.of(
             SUMMARY,
             AGENTS,
             PLACES,
-            Key.constant(
-                    "bootstrap",
-                    Bootstrap.KNOWN,
-                    "`known`: every agent knows all others; `seeds`: all start at once and know a few seeds;"
-                            + " `elected`: a tree that already has its leaders"),
-            Key.constant("topology", Topology.FLAT, "`flat`, or `hierarchical`: a tree of groups"),
+            BOOTSTRAP,
+            TOPOLOGY,
             Key.integer("fanout", 3, 0, FANOUT_MAX, "peers contacted per round; 0 lets agents tune it"),
             Key.constant(
                     "timing",
@@ -157,8 +168,10 @@ final class ScenarioKeys {
                     "what each agent also writes to its own key about every 10 s, to produce a pattern"),
             Key.nested(MERGING, ""));
 
+    private static final Key<Tuning> TUNING = Key.nested(SETTINGS, "").storedIn("tuning");
+
     private static final List<Key<?>> SECTIONS = List.of(
-            Key.nested(SETTINGS, "").storedIn("tuning"),
+            TUNING,
             NetworkKeys.KEY,
             Key.nested(WORKLOAD, ""),
             Key.nested(ProgramKeys.PROGRAM, ""),
@@ -194,6 +207,10 @@ final class ScenarioKeys {
             }
         }
         return (int) Math.min(places, AGENTS_MAX);
+    }
+
+    private static Bootstrap defaultBootstrap(Section root) {
+        return Bootstrap.defaultFor(root.get(TOPOLOGY), root.get(AGENTS), root.get(TUNING));
     }
 
     private static int writesTo(Section workload) {

@@ -49,6 +49,7 @@ public final class ScenarioReader {
             "a-third-hides",
             "a-third-colludes",
             "tree-calm",
+            "tree-million",
             "tree-lossy-5",
             "tree-leaders-crash",
             "tree-leaders-crash-30",
@@ -108,6 +109,11 @@ public final class ScenarioReader {
     /** Returns the source text of the scenario that {@link #read} would read. */
     public static String text(String nameOrFile) {
         return ScenarioText.find("/scenarios/", nameOrFile, READY).text();
+    }
+
+    /** Returns whether the scenario that {@link #read} would read sets {@code bootstrap}. */
+    public static boolean setsBootstrap(String nameOrFile) {
+        return Section.of(YamlNode.parse(nameOrFile, text(nameOrFile))).has(ScenarioKeys.BOOTSTRAP.name());
     }
 
     static Scenario parse(String name, String file, String text) {

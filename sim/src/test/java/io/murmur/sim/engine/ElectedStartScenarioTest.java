@@ -12,11 +12,13 @@ import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +44,7 @@ class ElectedStartScenarioTest {
                 1,
                 Plan.shardSize(agents, timing),
                 scenario.network().conditions(SEED),
-                Plan.Start.ELECTED,
+                Plan.Start.AT_REST,
                 FactPlan.NONE,
                 0,
                 false,
@@ -89,6 +91,22 @@ class ElectedStartScenarioTest {
             }
             assertEquals(List.of(), changes.stream().limit(5).toList());
             assertTrue(initial.equals(trees(swarm)), "every agent still has its initial view");
+        }
+    }
+
+    /** Timers that started together would make the first rounds silent, and later ones busy. */
+    @Test
+    void trafficIsSteadyFromTheFirstRound() {
+        try (Swarm swarm = elected(10_000, TimingKind.NETWORK)) {
+            long[] sent = new long[10];
+            for (int round = 0; round < sent.length; round++) {
+                long before = swarm.counters().sent();
+                swarm.advance();
+                sent[round] = swarm.counters().sent() - before;
+            }
+            double mean = LongStream.of(sent).average().orElseThrow();
+            assertTrue(
+                    LongStream.of(sent).allMatch(each -> Math.abs(each - mean) < 0.25 * mean), Arrays.toString(sent));
         }
     }
 

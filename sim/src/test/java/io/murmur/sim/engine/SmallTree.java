@@ -65,7 +65,7 @@ final class SmallTree implements AutoCloseable {
                 1,
                 agents,
                 scenario.network().conditions(seed),
-                Plan.Start.ELECTED,
+                Plan.Start.AT_REST,
                 FactPlan.NONE,
                 0,
                 false,

@@ -61,7 +61,7 @@ class GatherJudgeTest {
                 1,
                 AGENTS,
                 tree.network().conditions(1),
-                Plan.Start.ELECTED,
+                Plan.Start.AT_REST,
                 facts,
                 0,
                 false,

@@ -151,6 +151,23 @@ class BothStartsScenarioTest {
         assertSameResults(300);
     }
 
+    /** Units of level 1 know only each other's group leaders, so they can find each other only through seeds. */
+    @Test
+    @Tag("campaign")
+    void anElectedTreeReunitesAfterAllItsLeadersCrash() {
+        Scenario scenario = ScenarioReader.parse("test", "test.yaml", """
+        agents: 10100
+        topology: hierarchical
+        fanout: 0
+        roundsMax: 420
+        workload: {perRound: 0}
+        faults: [{kind: crash, at: 15, share: 1, of: leaders}]
+        expectations: {oneTreeWithinRounds: 400}
+        """);
+        Result result = Simulation.run(scenario, new Options(1, 2, 0, Options.End.HELD), Progress.NONE);
+        assertEquals(List.of(), result.violations());
+    }
+
     @Test
     @Tag("campaign")
     void bothStartsGiveTheSameResultsAtTenThousandAgents() {

@@ -26,7 +26,7 @@ class ReadyScenariosCampaignTest {
     @ParameterizedTest
     @MethodSource("ready")
     void everyInvariantAndExpectationHoldsForManySeeds(String name) {
-        Scenario scenario = ScenarioReader.read(name);
+        Scenario scenario = ReadyScenarios.read(name);
         List<String> failed = LongStream.rangeClosed(1, SEEDS)
                 .parallel()
                 .mapToObj(seed -> Simulation.run(scenario, new Options(seed, 1, 0), Progress.NONE))

@@ -41,7 +41,7 @@ class ReadyScenariosScenarioTest {
     @ParameterizedTest
     @MethodSource("ready")
     void everyInvariantAndExpectationHolds(String name) {
-        Scenario scenario = ScenarioReader.read(name);
+        Scenario scenario = ReadyScenarios.read(name);
         Result result = Simulation.run(scenario, new Options(scenario.seed(), 2, 0), Progress.NONE);
         assertTrue(
                 result.passed(),

@@ -27,7 +27,9 @@ class SavedRunScenarioTest {
     Path directory;
 
     static List<String> ready() {
-        return ScenarioReader.READY;
+        return ScenarioReader.READY.stream()
+                .filter(name -> !name.equals("tree-million")) // its only round cannot be interrupted
+                .toList();
     }
 
     /** Covers both topologies and both timings, saved during a fault. */
@@ -68,6 +70,7 @@ class SavedRunScenarioTest {
         assertTrue(uninterrupted.elapsedRounds() > middle, "nothing was left to do");
         assertEquals(uninterrupted.runHash(), resumed.runHash());
         assertEquals(uninterrupted.updates(), resumed.updates());
+        assertEquals(uninterrupted.nanos(), resumed.nanos());
         assertEquals(uninterrupted.aftermath(), resumed.aftermath());
         assertEquals(uninterrupted.violations(), resumed.violations());
     }

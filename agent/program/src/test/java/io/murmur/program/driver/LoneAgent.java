@@ -13,6 +13,7 @@ import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -91,12 +92,12 @@ final class LoneAgent implements Host, ProgramHost {
     }
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         throw new AssertionError("the agent has no peers");
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
+    public void send(Endpoint to, DatagramWriter datagram) {
         throw new AssertionError("the agent has no peers");
     }
 

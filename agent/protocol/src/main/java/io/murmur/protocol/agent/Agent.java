@@ -13,6 +13,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.PendingActions;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.WriteRejection;
@@ -20,7 +21,7 @@ import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -33,7 +34,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Malformed;
-import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +53,11 @@ public final class Agent {
     private final Settings settings;
     private final Membership membership;
     private final Gossip gossip;
-    private final EntryWriter writes;
     private final Extension extension;
-    private final DatagramHandler handler;
+    private final Signer signer;
+    private final State initialHome;
+    /** Null until the agent writes, or its clock is compared with another. */
+    private @Nullable EntryWriter writes;
 
     /**
      * Creates an agent. It is inactive until {@link #start}.
@@ -83,8 +85,29 @@ public final class Agent {
         this.extension = extension.of(local);
         this.membership = new Membership(local, settings.membership(), this.extension);
         this.gossip = new Gossip(local, settings.gossip(), membership, this.extension);
-        this.writes = new EntryWriter(local, settings, identity.signer(), gossip, this.extension, home);
-        this.handler = new DatagramHandler(local, membership, gossip, this.extension);
+        this.signer = identity.signer();
+        this.initialHome = home;
+    }
+
+    AgentContext local() {
+        return local;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    Gossip gossip() {
+        return gossip;
+    }
+
+    private EntryWriter writes() {
+        EntryWriter known = writes;
+        if (known == null) {
+            known = new EntryWriter(local, settings, signer, gossip, extension, initialHome);
+            writes = known;
+        }
+        return known;
     }
 
     // --- inputs ----------------------------------------------------------------------------------------------------
@@ -99,13 +122,13 @@ public final class Agent {
     }
 
     /** Starts as a member of a swarm that has long been idle, with gossip backed off. For simulations. */
-    public void startIdle(long nowNanos) {
+    public void startIdle(long nowNanos, SeedList seeds) {
         gossip.backOff();
-        start(nowNanos, SeedList.of(List.of()));
+        start(nowNanos, seeds);
     }
 
     /** Handles a datagram that carries no timestamp. */
-    public void receive(long nowNanos, Address from, byte[] bytes, int offset, int length) {
+    public void receive(long nowNanos, Endpoint from, byte[] bytes, int offset, int length) {
         receive(nowNanos, from, NO_TIMESTAMP, bytes, offset, length);
     }
 
@@ -114,26 +137,23 @@ public final class Agent {
      *
      * @param sentMillis the sender's wall clock in Unix milliseconds, or {@link #NO_TIMESTAMP}
      */
-    public void receive(long nowNanos, Address from, long sentMillis, byte[] bytes, int offset, int length) {
+    public void receive(long nowNanos, Endpoint from, long sentMillis, byte[] bytes, int offset, int length) {
         local.now(nowNanos);
         DatagramReader datagram = local.tools().reader();
         Malformed malformed = datagram.read(bytes, offset, length);
         if (malformed != null) {
-            local.observe(new Event.DatagramRejected(from, malformed));
+            local.observe(new Event.DatagramRejected(from.address(), malformed));
         } else if (datagram.sender() == local.id()) {
             if (!local.lifecycle().leaving()) {
-                membership.onOwnId(datagram, from);
+                membership.onOwnId(datagram, from.address());
                 followUp();
             }
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
             if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX) {
-                local.clockSkew().onTimestamp(datagram.sender(), from, sentMillis);
-                writes.repairVersions();
+                local.clockSkew().onTimestamp(datagram.sender(), from.address(), sentMillis);
+                writes().repairVersions();
             }
-            if (isJoinResponse(datagram) && extension.mayEnter(datagram.group())) {
-                join(datagram.group());
-            }
-            handler.handle(datagram, from);
+            DatagramHandler.handle(this, datagram, from);
             boolean claimed = settle();
             boolean wrote = expireKeys();
             if (claimed || wrote || datagram.hasUpdates()) {
@@ -147,12 +167,19 @@ public final class Agent {
         boolean claimed = false;
         extension.settle();
         for (PendingActions pending = local.drainPending(); pending != null; pending = local.drainPending()) {
-            pending.entries().forEach(writes::write);
-            pending.claims().forEach(membership::claim);
+            pending.entries().forEach(writes()::write);
+            pending.claims().forEach(this::claim);
             claimed |= !pending.claims().isEmpty();
             extension.settle();
         }
         return claimed;
+    }
+
+    private void claim(Member member) {
+        membership.claim(member);
+        if (member.id() == local.id() && local.group() != 0) {
+            gossip.onEnteredGroup();
+        }
     }
 
     /** Runs the actions that the extension has queued outside its own inputs. */
@@ -161,32 +188,6 @@ public final class Agent {
             settle();
             followUp();
         }
-    }
-
-    /** Returns whether this agent is waiting for a group and the datagram is a join response. */
-    private boolean isJoinResponse(DatagramReader datagram) {
-        return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && listsMembers(datagram);
-    }
-
-    /** Enters the group that responded, and announces this agent to its members. */
-    private void join(long group) {
-        if (!extension.entersGroup(group)) {
-            local.changeGroup(group, local.roster());
-        }
-        if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
-            local.state(local.state().carried());
-        }
-        local.claim(local.self());
-    }
-
-    private static boolean listsMembers(DatagramReader datagram) {
-        List<Message> messages = datagram.messages();
-        for (int i = 0; i < messages.size(); i++) {
-            if (messages.get(i) instanceof Message.Known) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**
@@ -198,7 +199,7 @@ public final class Agent {
      */
     public void clock(long nowNanos, long sleptNanos, long wallAheadNanos) {
         local.now(nowNanos);
-        if (writes.onClockChange(sleptNanos, wallAheadNanos)) {
+        if (writes().onClockChange(sleptNanos, wallAheadNanos)) {
             settle();
         }
     }
@@ -213,7 +214,9 @@ public final class Agent {
         long turn = Timer.turn(token);
         switch (Timer.kind(token)) {
             case Timer.ROUND -> {
-                writes.adoptAbandoned();
+                if (writes != null) {
+                    writes.adoptAbandoned();
+                }
                 gossip.round(turn);
                 runPending();
             }
@@ -221,12 +224,14 @@ public final class Agent {
             case Timer.PROBE_TIMEOUT -> membership.onProbeTimeout(turn);
             case Timer.SUSPICION -> membership.onSuspicionTimer(turn);
             case Timer.JOIN -> membership.discovery().join(turn);
+            case Timer.REGISTRATION -> membership.onRegistrationTimer(turn);
+            case Timer.ARRIVALS -> membership.onArrivalsTimer();
             case Timer.HEAL -> membership.discovery().heal(turn);
             case Timer.LEAVE -> stop(turn);
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
             case Timer.WATERMARK -> gossip.onWatermarkTimer(Departure.earliestMillis(dead()));
             case Timer.CONTENT -> gossip.contents().fire();
-            case Timer.EXPIRY -> writes.onExpiryTimer(turn);
+            case Timer.EXPIRY -> writes().onExpiryTimer(turn);
             default -> {
                 if (Timer.kind(token) < Timer.EXTENSION) {
                     throw new IllegalArgumentException("unknown timer token: " + token);
@@ -241,12 +246,12 @@ public final class Agent {
 
     /** Expires the keys that are due. Returns whether this caused a write. */
     private boolean expireKeys() {
-        return gossip.merger().expirer() != null && writes.expireKeys();
+        return gossip.merger().expirer() != null && writes().expireKeys();
     }
 
     /** Finishes an input: requests missing content, and expedites the next round if there are fresh updates. */
     private void followUp() {
-        gossip.contents().sendRequests();
+        gossip.requestContents();
         if (gossip.fresh()) {
             gossip.expedite();
         } else if (membership.fresh()) {
@@ -273,7 +278,7 @@ public final class Agent {
      */
     public Outcome put(long nowNanos, byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes.put(key, value, scope, context));
+        return finishWrite(writes().put(key, value, scope, context));
     }
 
     /** Deletes a key. Readers stop seeing it at once; its tombstone is kept for the retention period. */
@@ -284,7 +289,7 @@ public final class Agent {
     /** Deletes a key as part of a trace. */
     public Outcome delete(long nowNanos, byte[] key, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes.delete(key, scope, context));
+        return finishWrite(writes().delete(key, scope, context));
     }
 
     /** Writes an entry, optionally with a lifetime. */
@@ -302,12 +307,12 @@ public final class Agent {
      */
     public BatchOutcome write(long nowNanos, List<EntryDraft> drafts, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes.write(drafts, context));
+        return finishWrite(writes().write(drafts, context));
     }
 
     private <T> T finishWrite(T outcome) {
         settle();
-        writes.expireKeys();
+        writes().expireKeys();
         followUp();
         return outcome;
     }
@@ -403,21 +408,6 @@ public final class Agent {
         }
     }
 
-    /**
-     * Touches the objects that most inputs need, and returns a meaningless number. Java has no prefetch instruction, so
-     * a host of many agents calls this on the next few in a row to overlap their cache misses.
-     */
-    public int prefetch() {
-        return local.prefetch() + gossip.prefetch() + membership.prefetch();
-    }
-
-    /**
-     * Returns the random bits of the draw that follows {@code after} other draws, so a host can prefetch that member.
-     */
-    public long nextDraw(int after) {
-        return local.random().peek(after);
-    }
-
     // --- state -----------------------------------------------------------------------------------------------------
 
     public long id() {
@@ -444,12 +434,12 @@ public final class Agent {
 
     /** Returns the expiry index of {@link #state}. Readers must use it to hide expired entries. */
     public ExpiryIndex expiries() {
-        return writes.expiries();
+        return gossip.merger().expiries();
     }
 
     /** Returns the entries of {@link Scope#AGENT}. */
     public State home() {
-        return writes.home();
+        return writes == null ? initialHome : writes.home();
     }
 
     public Extension extension() {

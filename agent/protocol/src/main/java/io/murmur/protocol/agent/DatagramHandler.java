@@ -1,123 +1,145 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.membership.Membership;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
 final class DatagramHandler {
-    private final AgentContext local;
-    private final Membership membership;
-    private final Gossip gossip;
-    private final Extension extension;
-
-    DatagramHandler(AgentContext local, Membership membership, Gossip gossip, Extension extension) {
-        this.local = local;
-        this.membership = membership;
-        this.gossip = gossip;
-        this.extension = extension;
-    }
+    private DatagramHandler() {}
 
     /**
      * Applies claims and entries first, because the other messages depend on them. Handles a digest last, so that the
      * response reflects the merged state.
      */
-    void handle(DatagramReader datagram, Address from) {
-        if (extension.intercepts(datagram, from)) {
+    static void handle(Agent agent, DatagramReader datagram, Endpoint from) {
+        if (isJoinResponse(agent.local(), datagram) && agent.extension().mayEnter(datagram.group())) {
+            join(agent, datagram.group());
+        }
+        if (agent.extension().intercepts(datagram, from)) {
             return;
         }
-        boolean own = isOfOwnGroup(datagram);
-        Reply reply = local.tools().reply().reset(local, from, own ? datagram.reach() : Scope.SWARM);
+        boolean own = isOfOwnGroup(agent, datagram);
+        Reply reply = agent.local().tools().reply().reset(agent.local(), from, own ? datagram.reach() : Scope.SWARM);
         if (!own) {
-            extension.receivedFromOtherGroup(datagram, reply);
+            agent.extension().receivedFromOtherGroup(datagram, reply);
         }
         if (datagram.hasUpdates()) {
-            if (isOfOwnGroup(datagram)) {
-                membership.applyClaims(datagram, from);
+            if (isOfOwnGroup(agent, datagram)) {
+                agent.membership().applyClaims(datagram, from.address());
             }
-            gossip.merger().mergeReceived(datagram, reply);
+            agent.gossip().merger().mergeReceived(datagram, reply);
         }
-        Message.Digest digest = null;
+        int digest = -1;
         for (int i = 0; i < datagram.size(); i++) {
-            Message message = datagram.message(i);
-            if (message instanceof Message.Digest opened) {
-                digest = opened;
+            if (datagram.kind(i) == DatagramLayout.DIGEST) {
+                digest = i;
             } else {
-                handle(message, datagram, reply);
+                handle(agent, i, datagram, reply);
             }
         }
-        if (digest != null) {
-            gossip.onDigest(digest, reply, datagram);
-            compareRosters(datagram, reply);
+        if (digest >= 0) {
+            agent.gossip().onDigest(datagram.number(digest), reply, datagram);
+            compareRosters(agent, datagram, reply);
         }
         reply.flush();
     }
 
-    /** Returns whether the sender is in this agent's group. Handling a message may change the group. */
-    private boolean isOfOwnGroup(DatagramReader datagram) {
-        return datagram.group() == local.group() && (local.group() != 0 || !extension.formsGroups());
+    /** Returns whether the agent is waiting for a group and the datagram is a join response. */
+    private static boolean isJoinResponse(AgentContext local, DatagramReader datagram) {
+        return local.lifecycle() == Lifecycle.JOINING && local.group() == 0 && datagram.contains(DatagramLayout.KNOWN);
     }
 
-    private void handle(Message message, DatagramReader datagram, Reply reply) {
-        switch (message) {
-            case Message.Digest last -> throw new IllegalStateException("digests are handled last: " + last);
-            case Message.Push applied -> {}
-            case Message.Update applied -> {}
-            case Message.Known applied -> {}
-            case Message.Same same -> {
-                gossip.onSame(same, reply, datagram);
-                compareRosters(datagram, reply);
+    /** Enters the group that responded, and announces the agent to its members. */
+    private static void join(Agent agent, long group) {
+        AgentContext local = agent.local();
+        if (!agent.extension().entersGroup(group)) {
+            local.changeGroup(group, local.roster());
+        }
+        if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
+            local.state(local.state().carried());
+        }
+        local.claim(local.self());
+    }
+
+    /** Returns whether the sender is in this agent's group. Handling a message may change the group. */
+    private static boolean isOfOwnGroup(Agent agent, DatagramReader datagram) {
+        return datagram.group() == agent.local().group()
+                && (agent.local().group() != 0 || !agent.extension().formsGroups());
+    }
+
+    /** Handles the frequent messages, which are read in place. */
+    private static void handle(Agent agent, int index, DatagramReader datagram, Reply reply) {
+        switch (datagram.kind(index)) {
+            case DatagramLayout.SAME -> {
+                agent.gossip().onSame(datagram.number(index), reply, datagram);
+                compareRosters(agent, datagram, reply);
             }
-            case Message.Differs differs -> {
-                gossip.onDiffers(differs, reply, datagram);
-                compareRosters(datagram, reply);
+            case DatagramLayout.DIFFERS -> {
+                agent.gossip().onDiffers(datagram.number(index), reply, datagram);
+                compareRosters(agent, datagram, reply);
             }
-            case Message.Offer offer -> gossip.repair().offer(offer, reply);
-            case Message.Want want -> gossip.repair().onWant(want, reply, datagram);
-            case Message.Fragment fragment -> gossip.onFragment(fragment, reply, datagram);
-            case Message.Nodes nodes -> gossip.repair().nodes(nodes, reply, datagram);
-            case Message.Leaves leaves -> gossip.repair().leaves(leaves, reply, datagram);
-            case Message.Fetch fetch -> gossip.contents().serve(fetch, reply);
-            case Message.Chunk chunk -> gossip.onChunk(chunk, reply, datagram.sender());
-            case Message.Join join -> {
-                if (!extension.handlesJoin(join, datagram, reply)) {
-                    membership.onJoin(join, datagram.sender(), isOfOwnGroup(datagram), reply);
-                }
+            case DatagramLayout.OFFER -> agent.gossip().onOffer(index, datagram, reply);
+            case DatagramLayout.PING -> {
+                agent.membership().onPing(datagram.number(index), datagram.target(index), datagram, reply);
+                compareDigests(agent, datagram, reply);
             }
-            case Message.Rosters rosters -> {
-                if (isOfOwnGroup(datagram)) {
-                    membership.rosters().compare(rosters, reply);
-                }
-            }
-            case Message.Ping ping -> {
-                membership.onPing(ping, datagram, reply);
-                compareDigests(datagram, reply);
-            }
-            case Message.Ack ack -> {
+            case DatagramLayout.ACK -> {
                 reply.flush();
-                membership.onAck(ack, datagram.sender());
-                compareDigests(datagram, reply);
+                agent.membership().onAck(datagram.number(index), datagram.sender());
+                compareDigests(agent, datagram, reply);
             }
-            case Message.Nack nack -> membership.prober().onNack(nack, datagram.sender());
-            case Message.PingRequest request -> membership.onPingRequest(request, datagram.sender(), reply);
-            case Message.Extension extended -> extension.receive(extended.body(), datagram, reply);
+            case DatagramLayout.EXTENSION -> agent.extension().receive(index, datagram, reply);
+            default -> handle(agent, datagram.message(index), datagram, reply);
         }
     }
 
-    private void compareDigests(DatagramReader datagram, Reply reply) {
-        gossip.compareRoots(datagram, reply.reach());
-        compareRosters(datagram, reply);
+    private static void handle(Agent agent, Message message, DatagramReader datagram, Reply reply) {
+        switch (message) {
+            case Message.Push _, Message.Update _, Message.Known _ -> {} // already applied
+            case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
+            case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
+            case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
+            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
+            case Message.Fetch fetch -> agent.gossip().contents().serve(fetch, reply);
+            case Message.Chunk chunk -> agent.gossip().onChunk(chunk, reply, datagram.sender());
+            case Message.Join join -> {
+                if (!agent.extension().handlesJoin(join, datagram, reply)) {
+                    agent.membership().onJoin(join, datagram.sender(), isOfOwnGroup(agent, datagram), reply);
+                }
+            }
+            case Message.Rosters rosters -> {
+                if (isOfOwnGroup(agent, datagram) && agent.membership().comparesRosters()) {
+                    agent.membership().rosters().compare(rosters, reply);
+                }
+            }
+            case Message.Nack nack -> agent.membership().prober().onNack(nack, datagram.sender());
+            case Message.PingRequest request -> agent.membership().onPingRequest(request, datagram.sender(), reply);
+            case Message.Digest _,
+                    Message.Same _,
+                    Message.Differs _,
+                    Message.Offer _,
+                    Message.Ping _,
+                    Message.Ack _,
+                    Message.Extension _ -> throw new IllegalStateException("is read in place: " + message);
+        }
     }
 
-    private void compareRosters(DatagramReader datagram, Reply reply) {
-        if (isOfOwnGroup(datagram) && datagram.rosterDigest() != local.roster().digest()) {
-            membership.rosters().differs(datagram, reply);
+    private static void compareDigests(Agent agent, DatagramReader datagram, Reply reply) {
+        agent.gossip().compareRoots(datagram, reply.reach());
+        compareRosters(agent, datagram, reply);
+    }
+
+    private static void compareRosters(Agent agent, DatagramReader datagram, Reply reply) {
+        if (isOfOwnGroup(agent, datagram)
+                && datagram.rosterDigest() != agent.local().roster().digest()
+                && agent.membership().comparesRosters()) {
+            agent.membership().rosters().differs(datagram, reply);
         }
     }
 }

@@ -167,8 +167,7 @@ final class EntryWriter {
     }
 
     ExpiryIndex expiries() {
-        KeyExpirer expirer = gossip.merger().expirer();
-        return expirer == null ? ExpiryIndex.NONE : expirer.expiries();
+        return gossip.merger().expiries();
     }
 
     /** Handles the expiry timer. */

@@ -71,12 +71,12 @@ public final class ContentFetcher {
     }
 
     /**
-     * Starts fetching a new entry's large value, if it is within the size limit for eager fetches.
+     * Starts fetching the large value of a new {@link Kind#REFERENCE}, if it is within the size limit for eager fetches.
      *
      * @param from the agent that passed the entry on
      */
     void applied(Entry entry, Address from) {
-        if (entry.kind() != Kind.REFERENCE || local.content(entry.reference()) != null) {
+        if (local.content(entry.reference()) != null) {
             return;
         }
         boolean eager = entry.referenceBytes() <= settings.contentBytesMax();
@@ -91,9 +91,9 @@ public final class ContentFetcher {
         }
     }
 
-    /** Handles an entry of the initial state, so that other agents can get its value through this one. */
+    /** Handles a reference in the initial state, so that other agents can get its value through this one. */
     void restored(Entry entry) {
-        if (entry.kind() == Kind.REFERENCE && isRouted(entry) && local.content(entry.reference()) == null) {
+        if (isRouted(entry) && local.content(entry.reference()) == null) {
             routes().add(entry, null);
         }
     }

@@ -17,6 +17,11 @@ final class DeliveryDelay {
     /** The minimum number of entries in two windows that counts as a stream. */
     private static final int STREAM_MIN = 16;
 
+    /** The number of entries in a window for which a batch may wait one hot interval. */
+    private static final int ENTRIES_PER_BATCH_INTERVAL = 250;
+
+    private static final int BATCH_INTERVALS_MAX = 3;
+
     private final AgentContext local;
     private final GossipSettings settings;
     private long seenNanos = Long.MIN_VALUE / 2;
@@ -65,6 +70,15 @@ final class DeliveryDelay {
                 && direct();
     }
 
+    /**
+     * Returns how long a writer in a stream collects entries for one datagram. Every round costs every member a wake-up,
+     * a signature and a root, so a heavier stream gets fewer and larger rounds.
+     */
+    long batchNanos() {
+        int intervals = Math.max(count, earlierCount) / ENTRIES_PER_BATCH_INTERVAL;
+        return Math.clamp(intervals, 1, BATCH_INTERVALS_MAX) * settings.hotIntervalNanos();
+    }
+
     /** Returns whether an entry of this version is probably still in flight from its writer. */
     boolean inFlight(long version) {
         if (!direct()) {
@@ -75,6 +89,9 @@ final class DeliveryDelay {
     }
 
     private boolean direct() {
-        return Spread.of(settings.fanout(), Math.max(1, local.peers()), 0).direct();
+        return local.tools()
+                .round()
+                .spread(settings.fanout(), Math.max(1, local.peers()), 0)
+                .direct();
     }
 }

@@ -1,13 +1,15 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.CreationContext;
@@ -22,12 +24,7 @@ public final class EntryMerger {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AgentContext local;
-    private final GossipSettings settings;
-    private final RumourQueue rumours;
-    private final Watermarks watermarks;
-    private final ContentFetcher contents;
-    private final @Nullable Convergence convergence;
-    private final Extension extension;
+    private final Gossip gossip;
     private @Nullable DeliveryDelay deliveryDelay;
     private @Nullable FullState fullState;
     /** Null until the state contains an expiry record. */
@@ -35,28 +32,16 @@ public final class EntryMerger {
 
     private boolean appliedAny;
 
-    EntryMerger(
-            AgentContext local,
-            GossipSettings settings,
-            RumourQueue rumours,
-            Watermarks watermarks,
-            ContentFetcher contents,
-            @Nullable Convergence convergence,
-            Extension extension) {
+    EntryMerger(AgentContext local, Gossip gossip) {
         this.local = local;
-        this.settings = settings;
-        this.rumours = rumours;
-        this.watermarks = watermarks;
-        this.contents = contents;
-        this.convergence = convergence;
-        this.extension = extension;
+        this.gossip = gossip;
     }
 
     /** Merges the entries of a datagram, before its other messages. Ignores those outside the reply's reach. */
     public void mergeReceived(DatagramReader datagram, Reply reply) {
         Scope reach = reply.reach();
         List<Message.Push> fresh = List.of();
-        long watermark = watermarks.forMerge(datagram, reach);
+        long watermark = gossip.watermarks().forMerge(datagram, reach);
         for (int i = 0; i < datagram.size(); i++) {
             if (datagram.message(i) instanceof Message.Push push
                     && admit(push, fresh, watermark, datagram.sender(), reach)) {
@@ -77,6 +62,9 @@ public final class EntryMerger {
     }
 
     private static List<Entry> entries(List<Message.Push> pushes) {
+        if (pushes.size() == 1) {
+            return List.of(pushes.getFirst().entry());
+        }
         List<Entry> entries = new ArrayList<>(pushes.size());
         for (Message.Push push : pushes) {
             entries.add(push.entry());
@@ -98,17 +86,22 @@ public final class EntryMerger {
      */
     void mergeReceived(Message.Push assembled, DatagramReader last, Reply reply) {
         Scope reach = reply.reach();
-        long watermark = watermarks.forMerge(last, reach);
+        long watermark = gossip.watermarks().forMerge(last, reach);
         if (admit(assembled, List.of(), watermark, last.sender(), reach)) {
             merge(List.of(assembled.entry()), watermark);
             applied(assembled, last, reply);
         }
     }
 
+    /** Returns whether an entry of this version is probably still in flight from its writer. */
+    boolean inFlight(long version) {
+        return spread().direct() && deliveryDelay().inFlight(version);
+    }
+
     DeliveryDelay deliveryDelay() {
         DeliveryDelay known = deliveryDelay;
         if (known == null) {
-            known = new DeliveryDelay(local, settings);
+            known = new DeliveryDelay(local, gossip.settings());
             deliveryDelay = known;
         }
         return known;
@@ -121,7 +114,7 @@ public final class EntryMerger {
 
     /** Returns whether the state recently rejected an entry for lack of capacity, and is still full. */
     boolean full() {
-        return fullState != null && fullState.stillFull(local.state(), local.nowNanos(), settings);
+        return fullState != null && fullState.stillFull(local.state(), local.nowNanos(), gossip.settings());
     }
 
     /** Returns whether the current datagram contained a new entry. */
@@ -133,11 +126,9 @@ public final class EntryMerger {
     void wrote(Entry entry, @Nullable CreationContext context) {
         merge(List.of(entry), Version.NEVER);
         local.rememberContext(entry, context);
-        if (convergence != null) {
-            convergence.applied(entry, local.nowNanos());
-        }
-        extension.onEntryWritten(entry);
-        extension.onEntryApplied(entry);
+        trackConvergence(entry);
+        gossip.extension().onEntryWritten(entry);
+        gossip.extension().onEntryApplied(entry);
         if (expirer != null) {
             expirer.onWritten(entry);
         }
@@ -150,17 +141,34 @@ public final class EntryMerger {
         return expirer;
     }
 
+    /** Returns the expiry index of the state. */
+    public ExpiryIndex expiries() {
+        return expirer == null ? ExpiryIndex.NONE : expirer.expiries();
+    }
+
     /** Indexes the expiry records and large values of the initial state. */
     void restored() {
-        local.state().trie().forEach(this::trackExpiry);
-        local.state().trie().forEach(contents::restored);
+        local.state().trie().forEach(entry -> {
+            trackExpiry(entry);
+            if (entry.kind() == Kind.REFERENCE) {
+                gossip.contents().restored(entry);
+            }
+        });
+    }
+
+    private void trackConvergence(Entry entry) {
+        Convergence convergence = gossip.convergence();
+        if (convergence != null) {
+            convergence.applied(entry, local.nowNanos());
+        }
     }
 
     private void trackExpiry(Entry entry) {
         KeyExpirer known = expirer;
         if (known == null && KeyExpirer.isNeededFor(entry)) {
-            KeyExpirer.Timing timing = new KeyExpirer.Timing(settings.driftNanosMax(), settings.tombstoneNanos());
-            known = new KeyExpirer(local, timing, watermarks, extension);
+            KeyExpirer.Timing timing = new KeyExpirer.Timing(
+                    gossip.settings().driftNanosMax(), gossip.settings().tombstoneNanos());
+            known = new KeyExpirer(local, timing, gossip.watermarks(), gossip.extension());
             expirer = known;
         }
         if (known != null) {
@@ -238,10 +246,10 @@ public final class EntryMerger {
         if (!entry.isAuthorised()) {
             return IgnoreReason.FORGED;
         }
-        if (!extension.accepts(entry)) {
+        if (!gossip.extension().accepts(entry)) {
             return IgnoreReason.OUT_OF_SCOPE;
         }
-        if (watermarks.overtaken(entry, theirWatermark)) {
+        if (gossip.watermarks().overtaken(entry, theirWatermark)) {
             return IgnoreReason.BEHIND_WATERMARK;
         }
         if (expirer != null && expirer.isPremature(entry)) {
@@ -256,8 +264,8 @@ public final class EntryMerger {
         return local.tools().verifier().genuine(entry) ? null : IgnoreReason.FORGED;
     }
 
-    private boolean shouldForward(int hops) {
-        return Spread.of(settings.fanout(), Math.max(1, local.peers()), 0).forwards(hops);
+    private Spread spread() {
+        return local.tools().round().spread(gossip.settings().fanout(), Math.max(1, local.peers()), 0);
     }
 
     private void applied(Message.Push push, DatagramReader datagram, Reply reply) {
@@ -265,9 +273,7 @@ public final class EntryMerger {
         int hops = push.hops();
         CreationContext context = push.context();
         local.clock().witness(entry.version(), local.wallNanos());
-        if (convergence != null) {
-            convergence.applied(entry, local.nowNanos());
-        }
+        trackConvergence(entry);
         long delay = Math.max(0, local.wallNanos() - Version.millis(entry.version()) * NANOS_PER_MILLI);
         local.observe(new Event.EntryApplied(entry, datagram.sender(), hops, delay, context));
         local.rememberContext(entry, context == null ? null : context.next());
@@ -275,12 +281,15 @@ public final class EntryMerger {
         if (hops == 1 && sameGroup) { // directly from the writer, not from a repair
             deliveryDelay().sample(delay);
         }
-        watermarks.applied(entry);
-        contents.applied(entry, reply.to());
-        extension.onEntryApplied(entry);
+        gossip.watermarks().applied(entry);
+        if (entry.kind() == Kind.REFERENCE) {
+            gossip.contents().applied(entry, reply.to());
+        }
+        gossip.extension().onEntryApplied(entry);
         trackExpiry(entry);
-        if (!extension.dissemination().applied(entry, hops, datagram) && (!sameGroup || shouldForward(hops))) {
-            rumours.add(entry, sameGroup ? hops : 1); // an entry from another group restarts at one hop
+        if (!gossip.extension().dissemination().applied(entry, hops, datagram)
+                && (!sameGroup || spread().forwards(hops))) {
+            gossip.rumours().add(entry, sameGroup ? hops : 1); // an entry from another group restarts at one hop
         }
     }
 }

@@ -3,10 +3,10 @@ package io.murmur.protocol.gossip;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Dissemination;
-import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.Agreement;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -15,6 +15,7 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +24,6 @@ import org.jspecify.annotations.Nullable;
  * the other's root and sends only the missing entries. If neither finds it, {@link Repair} compares the Merkle tries.
  */
 public final class Gossip {
-    /** The hop count of an entry received by repair. */
-    static final int HOPS_UNKNOWN = 255;
-
-    /** The number of peers for which latency and loss are tracked. */
-    private static final int PEERS = 256;
-
-    private static final int PEERS_IN_GROUP = 32;
     /** The number of rounds that an agent stays active after its rumours should have reached every peer. */
     private static final int ROUNDS_AWAKE = 2;
     /** The response timeout under load, in gossip intervals. */
@@ -41,19 +35,18 @@ public final class Gossip {
     private final Extension extension;
     private final Dissemination dissemination;
     private final RoundTimer timer;
-    private final PeerSelector contacts;
     private final Exchanges exchanges;
     private final RumourQueue rumours = new RumourQueue();
-    private final Repair repair;
-    private final EntryMerger merger;
     private final Watermarks watermarks;
-    private final ContentFetcher contents;
+    private final EntryMerger merger;
     private final @Nullable Convergence convergence;
 
+    /** Null while the agent has nothing to repair. */
+    private @Nullable Repair repair;
+    /** Null until the agent meets a large value or a query. */
+    private @Nullable ContentFetcher contents;
     /** Null until the application first requests a replica count. */
     private @Nullable ReplicaCounter replicas;
-
-    private float loss;
 
     public Gossip(AgentContext local, GossipSettings settings, Piggyback membership, Extension extension) {
         this.local = local;
@@ -62,21 +55,52 @@ public final class Gossip {
         this.extension = extension;
         this.dissemination = extension.dissemination();
         this.timer = new RoundTimer(local, settings);
-        this.contacts = new PeerSelector(local, settings, extension.formsGroups() ? PEERS_IN_GROUP : PEERS);
-        this.exchanges = new Exchanges(local);
+        this.exchanges = new Exchanges(local, extension.formsGroups());
         this.watermarks = new Watermarks(local, settings, extension);
-        this.contents = new ContentFetcher(local, settings, extension);
+        this.merger = new EntryMerger(local, this);
         this.convergence = settings.convergenceSamples() > 0 ? new Convergence(settings.convergenceSamples()) : null;
-        this.merger = new EntryMerger(local, settings, rumours, watermarks, contents, convergence, extension);
-        this.repair = new Repair(local, settings, rumours, merger, watermarks, dissemination);
     }
 
+    GossipSettings settings() {
+        return settings;
+    }
+
+    Extension extension() {
+        return extension;
+    }
+
+    RumourQueue rumours() {
+        return rumours;
+    }
+
+    Watermarks watermarks() {
+        return watermarks;
+    }
+
+    /** Returns the anti-entropy protocol, which the caller must not retain. */
     public Repair repair() {
-        return repair;
+        Repair known = repair;
+        if (known == null) {
+            known = new Repair(local, settings, rumours, merger, watermarks, dissemination);
+            repair = known;
+        }
+        return known;
     }
 
     public ContentFetcher contents() {
-        return contents;
+        ContentFetcher known = contents;
+        if (known == null) {
+            known = new ContentFetcher(local, settings, extension);
+            contents = known;
+        }
+        return known;
+    }
+
+    /** Sends the requests for large values that became due during this input. */
+    public void requestContents() {
+        if (contents != null) {
+            contents.sendRequests();
+        }
     }
 
     /** Returns the convergence estimator, or null if sampling is disabled. */
@@ -93,24 +117,32 @@ public final class Gossip {
         return known;
     }
 
+    /** Handles the offer at an index of a datagram. Most offered entries are already stored. */
+    public void onOffer(int index, DatagramReader datagram, Reply reply) {
+        long key = datagram.offeredKey(index);
+        if (Repair.isNewer(local.state(), key, datagram.offeredVersion(index), datagram.offeredOwner(index))) {
+            repair().offer(datagram.offer(index), reply);
+        }
+    }
+
     /** Handles a fragment of an entry. */
     public void onFragment(Message.Fragment message, Reply reply, DatagramReader header) {
         if (replicas != null) {
             replicas.confirm(message, header.sender());
         }
-        repair.onFragment(message, reply, header);
+        repair().onFragment(message, reply, header);
     }
 
     /** Handles a chunk of a large value, or a query response. */
     public void onChunk(Message.Chunk message, Reply reply, long sender) {
         if (QueryHeader.isResponse(message.content())) {
-            contents.responses().onResponse(message, sender, reply);
+            contents().responses().onResponse(message, sender, reply);
             return;
         }
         if (replicas != null) {
             replicas.confirm(message, sender);
         }
-        contents.onChunk(message, reply);
+        contents().onChunk(message, reply);
     }
 
     public EntryMerger merger() {
@@ -123,8 +155,21 @@ public final class Gossip {
                 + rumours.size()
                 + watermarks.prefetch()
                 + (merger.expirer() == null ? 0 : 1)
-                + (int) contacts.roundTripNanos()
                 + (timer.backedOff() ? 1 : 0);
+    }
+
+    /** Returns how many peers the round of a timer will probably draw. */
+    public int expectedContacts(long turn) {
+        if (!timer.isLatest(turn) || local.peers() == 0) {
+            return 0;
+        }
+        return timer.backedOff() && rumours.isEmpty()
+                ? 1
+                : spread(local.peers()).contactsAfter(0);
+    }
+
+    private Spread spread(int peers) {
+        return local.tools().round().spread(settings.fanout(), peers, exchanges.loss());
     }
 
     /** Schedules the first round. */
@@ -138,6 +183,12 @@ public final class Gossip {
         timer.backOff();
     }
 
+    /** Compares states with the new group at once. Unless they differ, the agent is then as idle as its peers. */
+    public void onEnteredGroup() {
+        timer.backOff();
+        timer.bringForward(updateInterval());
+    }
+
     /** Expedites the next round and ends any back-off. The round runs as soon as the minimum spacing allows. */
     public void expedite() {
         timer.expedite(updateInterval());
@@ -149,7 +200,7 @@ public final class Gossip {
      * @param deadSinceMillis the earliest time of death among the dead members, or {@link Long#MAX_VALUE}
      */
     public void onWatermarkTimer(long deadSinceMillis) {
-        watermarks.fire(repair, deadSinceMillis);
+        watermarks.fire(repair(), deadSinceMillis);
     }
 
     /** Records a system suspend. */
@@ -203,7 +254,10 @@ public final class Gossip {
             rumours.clear();
             timer.roundSkipped();
         }
-        repair.tick();
+        if (repair != null) {
+            repair.tick();
+            repair = repair.isIdle() ? null : repair;
+        }
         watermarks.raise();
         scheduleNext(peers > 0);
     }
@@ -211,7 +265,7 @@ public final class Gossip {
     private void sendRound(int peers) {
         timer.roundStarted();
         boolean updates = !rumours.isEmpty() || membership.hot();
-        Spread spread = Spread.of(settings.fanout(), peers, loss);
+        Spread spread = spread(peers);
         boolean digest = digestDue(spread);
         int missed = digest ? closeExchanges(spread) : 0;
         int wanted = updates || !timer.backedOff() ? spread.contactsAfter(missed) : 1;
@@ -220,20 +274,14 @@ public final class Gossip {
         }
         boolean singleExchange = merger.streaming() || (missed == 0 && onlyClaims());
         int exchanged = !digest ? 0 : singleExchange ? 1 : wanted;
-        @Nullable Member[] chosen = new Member[wanted];
-        int count = contacts.choose(chosen, wanted);
-        RumourBatch batch = RumourBatch.of(rumours, settings.datagramsPerContact(), local);
-        int hopsInline = batch.count() > 0 ? spread.hopsInline() : 0;
+        @Nullable Member[] chosen = local.tools().round().contacts();
+        int count = PeerSelector.choose(local, exchanges.statistics(), settings.uniformShare(), chosen, wanted);
+        int batch = RumourBatch.size(rumours, settings.datagramsPerContact(), local);
         for (int i = 0; i < count; i++) {
-            Member contact = chosen[i];
-            if (contact != null) {
-                sendTo(contact, i < exchanged, batch, hopsInline);
-            }
+            sendTo(Objects.requireNonNull(chosen[i]), i < exchanged, batch, spread.hopsInline());
         }
-        local.observe(new Event.RoundStarted(count, batch.count()));
-        if (batch.count() > 0) {
-            rumours.age(batch.count(), spread.rounds(), local.state());
-        }
+        local.host().roundStarted(count, batch);
+        rumours.age(batch, spread.rounds(), local.state());
         membership.onRoundSent();
     }
 
@@ -267,38 +315,27 @@ public final class Gossip {
      */
     private long updateInterval() {
         boolean streaming = merger.streaming();
-        boolean fitsOneDatagram = RumourBatch.of(rumours, 1, local).count() == rumours.size();
+        boolean fitsOneDatagram = RumourBatch.size(rumours, 1, local) == rumours.size();
         if (fitsOneDatagram && !streaming) {
             return settings.newsIntervalNanos();
         }
-        long minimum = fitsOneDatagram ? settings.hotIntervalNanos() : settings.newsIntervalNanos();
-        return Math.max(minimum, contacts.roundTripNanos() / 2);
+        long minimum = fitsOneDatagram ? merger.deliveryDelay().batchNanos() : settings.newsIntervalNanos();
+        return Math.max(minimum, exchanges.roundTripNanos() / 2);
     }
 
-    private void sendTo(Member contact, boolean digest, RumourBatch batch, int hopsInline) {
+    private void sendTo(Member contact, boolean digest, int batch, int hopsInline) {
         DatagramWriter datagram = local.open(contact.address());
         if (digest) {
             datagram.digest(exchanges.open(contact.id()));
         }
-        membership.fill(datagram, batch.count() > 0 ? datagram.capacity() / 2 : datagram.capacity());
-        batch.send(contact.address(), datagram, hopsInline, local);
+        membership.fill(datagram, batch > 0 ? datagram.capacity() / 2 : datagram.capacity());
+        RumourBatch.send(rumours, batch, contact.address(), datagram, hopsInline, local);
     }
 
     /** Closes the previous round's exchanges and updates the loss estimate. Returns how many timed out. */
     private int closeExchanges(Spread spread) {
         timer.roundCompleted(spread.rounds() + ROUNDS_AWAKE);
-        int opened = exchanges.opened();
-        if (opened == 0) {
-            return 0;
-        }
-        int missing = exchanges.missing();
-        if (missing > 0) {
-            long waited = local.nowNanos() - exchanges.openedNanos();
-            exchanges.forEachMissing(peer -> contacts.onTimeout(peer, waited));
-            local.observe(new Event.ExchangesTimedOut(missing));
-        }
-        loss += 0.1f * ((float) missing / opened - loss);
-        return missing;
+        return exchanges.expire(local);
     }
 
     private void scheduleNext(boolean hasPeers) {
@@ -312,11 +349,11 @@ public final class Gossip {
     }
 
     /** Responds to a digest, after the rest of its datagram has been handled. Compares only the shared scope. */
-    public void onDigest(Message.Digest message, Reply reply, DatagramReader header) {
+    public void onDigest(int exchange, Reply reply, DatagramReader header) {
         boolean same = header.rootIs(local.root(reply.reach()));
         Agreement agreement = same ? Agreement.SAME : Agreement.DIFFERENT;
-        local.host().digestHandled(message.exchange(), header.sender(), agreement);
-        reply.compared(message.exchange(), same);
+        local.host().digestHandled(exchange, header.sender(), agreement);
+        reply.compared(exchange, same);
         compared(same, header.sender(), reply.reach());
         if (!same) {
             sendDelta(reply, header, false);
@@ -324,18 +361,16 @@ public final class Gossip {
     }
 
     /** Handles the response that the roots match. */
-    public void onSame(Message.Same message, Reply reply, DatagramReader header) {
-        if (!watermarks.onResponse(message.exchange(), header, reply)
-                && close(message.exchange(), header.sender(), Agreement.SAME)) {
+    public void onSame(int exchange, Reply reply, DatagramReader header) {
+        if (!watermarks.onResponse(exchange, header, reply) && close(exchange, header.sender(), Agreement.SAME)) {
             compared(true, header.sender(), reply.reach());
             watermarks.onSame(header, reply.reach());
         }
     }
 
     /** Handles the response that the roots differ. Any entries in the same datagram are already merged. */
-    public void onDiffers(Message.Differs message, Reply reply, DatagramReader header) {
-        if (watermarks.onResponse(message.exchange(), header, reply)
-                || !close(message.exchange(), header.sender(), Agreement.DIFFERENT)) {
+    public void onDiffers(int exchange, Reply reply, DatagramReader header) {
+        if (watermarks.onResponse(exchange, header, reply) || !close(exchange, header.sender(), Agreement.DIFFERENT)) {
             return;
         }
         boolean sameGroup = reply.reach() == Scope.GROUP;
@@ -345,7 +380,7 @@ public final class Gossip {
         boolean same = header.rootIs(local.root(reply.reach()));
         compared(same, header.sender(), reply.reach());
         if (!same && !sendDelta(reply, header, sameGroup) && !merger.appliedAny(header)) {
-            repair.start(reply, header.sender());
+            repair().start(reply, header.sender());
         }
     }
 
@@ -358,16 +393,14 @@ public final class Gossip {
         List<Entry> steps =
                 local.state().since(header.root(), reply.reach(), local.tools().hasher());
         if (steps != null) {
-            repair.sendDelta(reply, steps, rumoursSent);
+            repair().sendDelta(reply, steps, rumoursSent);
         }
         return steps != null;
     }
 
     private boolean close(int exchange, long peer, Agreement agreement) {
         long duration = local.nowNanos() - exchanges.openedNanos();
-        if (exchanges.close(exchange, peer)) {
-            contacts.onResponse(peer, duration);
-        } else {
+        if (!exchanges.close(exchange, peer, local)) {
             duration = local.closeLink(exchange, peer);
         }
         if (duration >= 0) {

@@ -1,5 +1,7 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.Spread;
+
 /**
  * The gossip settings.
  *
@@ -34,7 +36,7 @@ public record GossipSettings(
         long contentBytesMax,
         int convergenceSamples) {
     /** The maximum fanout. */
-    public static final int FANOUT_MAX = 31;
+    public static final int FANOUT_MAX = Spread.FANOUT_MAX;
 
     private static final long MILLI = 1_000_000L;
 

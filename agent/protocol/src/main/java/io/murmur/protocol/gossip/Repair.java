@@ -4,10 +4,12 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Dissemination;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Children;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -162,19 +164,17 @@ public final class Repair {
         }
     }
 
-    /** Handles an offer, and requests the entry if it is newer. */
-    public void offer(Message.Offer message, Reply reply) {
-        if (!reply.reach().covers(message.key())) {
-            return;
-        }
-        Entry mine = find(message.key());
-        if (mine == null && merger.full()) {
-            return;
-        }
-        boolean newer = mine == null
-                || Long.compareUnsigned(mine.version(), message.version()) < 0
-                || (mine.version() == message.version() && Long.compareUnsigned(mine.owner(), message.owner()) < 0);
-        if (!newer) {
+    /** Returns whether an offered entry is newer than the stored one, or there is none. */
+    static boolean isNewer(State state, long key, long version, long owner) {
+        Entry mine = state.trie().withPrefix(key);
+        return mine == null
+                || Long.compareUnsigned(mine.version(), version) < 0
+                || (mine.version() == version && Long.compareUnsigned(mine.owner(), owner) < 0);
+    }
+
+    /** Requests an offered entry that {@link #isNewer}. */
+    void offer(Message.Offer message, Reply reply) {
+        if (!reply.reach().covers(message.key()) || (find(message.key()) == null && merger.full())) {
             return;
         }
         if (fragments != null
@@ -222,7 +222,7 @@ public final class Repair {
             byte[] bytes = assembled.bytes().toArray();
             Entry entry = local.tools().entries().decode(bytes, 0, bytes.length);
             if (entry != null) {
-                merger.mergeReceived(new Message.Push(Gossip.HOPS_UNKNOWN, entry, assembled.context()), header, reply);
+                merger.mergeReceived(new Message.Push(Spread.HOPS_UNKNOWN, entry, assembled.context()), header, reply);
             }
         }
     }
@@ -235,6 +235,12 @@ public final class Repair {
         if (fragments != null) {
             fragments.retryStalled(local, settings.intervalNanos());
         }
+    }
+
+    /** Returns whether nothing is pending or counted, so that a new instance would behave alike. */
+    boolean isIdle() {
+        boolean counts = started > 0 && local.nowNanos() - intervalNanos < settings.intervalNanos();
+        return wants == null && fragments == null && !counts;
     }
 
     /**
@@ -290,13 +296,12 @@ public final class Repair {
 
     /** Returns whether an entry is probably in flight, along the tree or directly from its writer. */
     private boolean inFlight(long version, Scope reach) {
-        return inMulticast(version)
-                || (reach == Scope.GROUP && merger.deliveryDelay().inFlight(version));
+        return inMulticast(version) || (reach == Scope.GROUP && merger.inFlight(version));
     }
 
     private int hopsTo(Entry entry) {
-        int hops = rumours.hopsOf(entry, Gossip.HOPS_UNKNOWN);
-        return hops == Gossip.HOPS_UNKNOWN ? hops : hops + 1;
+        int hops = rumours.hopsOf(entry, Spread.HOPS_UNKNOWN);
+        return hops == Spread.HOPS_UNKNOWN ? hops : hops + 1;
     }
 
     /** Requests an entry. Returns false if enough requests for it are pending, or if the send budget is exhausted. */
@@ -331,13 +336,7 @@ public final class Repair {
     }
 
     private @Nullable Entry find(long keyPrefix) {
-        Entry[] found = new Entry[1];
-        local.state().trie().forEachAt(DatagramLayout.DEPTH_MAX, keyPrefix, entry -> {
-            if (entry.key().prefix() == keyPrefix) {
-                found[0] = entry;
-            }
-        });
-        return found[0];
+        return local.state().trie().withPrefix(keyPrefix);
     }
 
     private Message.Offer offer(Entry entry) {

@@ -4,31 +4,23 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The rumours that one round sends: the oldest ones that fit in a bounded number of datagrams.
- *
- * @param first the head of the rumour list
- * @param count the number of rumours to send
- */
-record RumourBatch(@Nullable Rumour first, int count) {
+/** The rumours that one round sends: the oldest ones that fit in a bounded number of datagrams. */
+final class RumourBatch {
     /** The message capacity that every datagram has, in bytes. */
     private static final int CAPACITY = 1_000;
 
-    private static final RumourBatch NONE = new RumourBatch(null, 0);
     private static final int OFFER_BYTES = 25;
     /** The overhead of a push message, in bytes. */
     private static final int PUSH_BYTES = 4;
 
+    private RumourBatch() {}
+
     /**
-     * Returns the oldest rumours that fit in {@code datagrams}. Deferred seals are not counted: one signature covers
+     * Returns how many rumours fit in {@code datagrams}. Deferred seals are not counted: one signature covers
      * more entries in a larger batch, which saves more than the extra datagrams cost.
      */
-    static RumourBatch of(RumourQueue rumours, int datagrams, AgentContext local) {
-        if (rumours.isEmpty()) {
-            return NONE;
-        }
+    static int size(RumourQueue rumours, int datagrams, AgentContext local) {
         int remaining = datagrams * CAPACITY;
         int count = 0;
         for (Rumour rumour = rumours.head(); rumour != null; rumour = rumour.next) {
@@ -41,18 +33,19 @@ record RumourBatch(@Nullable Rumour first, int count) {
             }
             count++;
         }
-        return new RumourBatch(rumours.head(), count);
+        return count;
     }
 
     /**
-     * Sends the batch to a peer, together with any messages already in the datagram.
+     * Sends the oldest {@code count} rumours to a peer, together with any messages already in the datagram.
      *
      * @param open the first datagram
      * @param hopsInline the hop count below which entries are pushed rather than offered
      */
-    void send(Address to, DatagramWriter open, int hopsInline, AgentContext local) {
+    static void send(
+            RumourQueue rumours, int count, Address to, DatagramWriter open, int hopsInline, AgentContext local) {
         DatagramWriter datagram = open;
-        Rumour rumour = first;
+        Rumour rumour = rumours.head();
         for (int i = 0; i < count && rumour != null; i++, rumour = rumour.next) {
             CreationContext context = local.context(rumour.entry);
             if (rumour.appendTo(datagram, hopsInline, context)) {

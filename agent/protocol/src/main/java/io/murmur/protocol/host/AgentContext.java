@@ -2,6 +2,7 @@ package io.murmur.protocol.host;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -94,7 +95,7 @@ public final class AgentContext {
      */
     public void changeGroup(long next, Roster members) {
         group = next;
-        roster = members;
+        roster = tools.transitions().share(members);
     }
 
     public Lifecycle lifecycle() {
@@ -136,6 +137,11 @@ public final class AgentContext {
     /** Applies a claim to the roster. */
     public void applyClaim(Member claim) {
         roster = tools.transitions().apply(roster, claim);
+    }
+
+    /** Replaces the roster within the same group. */
+    public void roster(Roster next) {
+        roster = next;
     }
 
     /** Removes a long-departed member from the roster. */
@@ -359,7 +365,7 @@ public final class AgentContext {
     }
 
     /** Borrows the host's only send buffer. A reply that occupies it is sent first. */
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         if (tools.reply().isOpen()) {
             tools.reply().flush();
         }
@@ -367,61 +373,61 @@ public final class AgentContext {
     }
 
     /** Opens a datagram to a group member. It accepts no entries if this interval's payload budget is exhausted. */
-    public DatagramWriter open(Address to) {
+    public DatagramWriter open(Endpoint to) {
         DatagramWriter datagram = lend(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
         return limiter.acceptsEntries() ? datagram : datagram.withoutEntries();
     }
 
     /** Opens a datagram to an agent that shares the entries whose scope is at least {@code reach}. */
-    public DatagramWriter open(Address to, Scope reach) {
+    public DatagramWriter open(Endpoint to, Scope reach) {
         return open(to).reach(reach);
     }
 
     /** Sends the open datagram. Returns false if this interval's budget is exhausted. */
-    public boolean send(Address to, DatagramWriter datagram) {
+    public boolean send(Endpoint to, DatagramWriter datagram) {
         return limiter.acquire(datagram.length(), datagram.carriesEntries()) && sendUnlessSilent(to, datagram);
     }
 
     /** Sends one message to a group member, in its own datagram. */
-    public boolean send(Address to, Message message) {
+    public boolean send(Endpoint to, Message message) {
         return send(to, message, Scope.GROUP);
     }
 
     /**
      * Sends one message in its own datagram, to an agent that shares the entries whose scope is at least {@code reach}.
      */
-    public boolean send(Address to, Message message, Scope reach) {
+    public boolean send(Endpoint to, Message message, Scope reach) {
         DatagramWriter datagram = open(to, reach);
         return datagram.write(message) && send(to, datagram);
     }
 
     /** Sends an open datagram that requests entries. It may use the budget reserved for queued entries. */
-    public boolean sendRequest(Address to, DatagramWriter datagram) {
+    public boolean sendRequest(Endpoint to, DatagramWriter datagram) {
         return limiter.acquire(datagram.length(), true) && sendUnlessSilent(to, datagram);
     }
 
     /** Sends the open datagram with priority. It may use the budget reserved for urgent messages. */
-    public boolean sendUrgent(Address to, DatagramWriter datagram) {
+    public boolean sendUrgent(Endpoint to, DatagramWriter datagram) {
         return limiter.acquireUrgent(datagram.length()) && sendUnlessSilent(to, datagram);
     }
 
     /** Sends one message with priority, in its own datagram. */
-    public boolean sendUrgent(Address to, Message message) {
+    public boolean sendUrgent(Endpoint to, Message message) {
         DatagramWriter datagram = open(to);
         return datagram.write(message) && sendUrgent(to, datagram);
     }
 
     /** Sends the open datagram to an agent with the same identity. This is all that a silent agent sends. */
-    public boolean sendToDuplicate(Address to, DatagramWriter datagram) {
+    public boolean sendToDuplicate(Endpoint to, DatagramWriter datagram) {
         return limiter.acquire(datagram.length(), false) && transmit(to, datagram);
     }
 
-    private boolean sendUnlessSilent(Address to, DatagramWriter datagram) {
+    private boolean sendUnlessSilent(Endpoint to, DatagramWriter datagram) {
         return lifecycle != Lifecycle.SILENT && transmit(to, datagram);
     }
 
     /** Passes the datagram to the host. The root is expensive, so it is computed only if a message needs it. */
-    private boolean transmit(Address to, DatagramWriter datagram) {
+    private boolean transmit(Endpoint to, DatagramWriter datagram) {
         if (datagram.carriesEntries()) {
             limiter.countEntries(datagram.length());
         }

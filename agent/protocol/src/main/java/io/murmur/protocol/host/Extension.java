@@ -1,8 +1,8 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
@@ -34,8 +34,12 @@ public interface Extension {
     /** Starts this protocol, after membership and gossip. */
     default void start() {}
 
-    /** Handles a message of this protocol. The entries in its datagram are already merged. */
-    default void receive(Bytes body, DatagramReader datagram, Reply reply) {}
+    /**
+     * Handles a message of this protocol. The entries in its datagram are already merged.
+     *
+     * @param index the message's position in the datagram; see {@link DatagramReader#body}
+     */
+    default void receive(int index, DatagramReader datagram, Reply reply) {}
 
     /** Returns whether to accept a received entry. All members of a group must eventually decide alike. */
     default boolean accepts(Entry entry) {
@@ -55,7 +59,7 @@ public interface Extension {
     default void dropped(Entry entry) {}
 
     /** Called for every datagram before the agent handles it. Returns true if nothing in it is left to handle. */
-    default boolean intercepts(DatagramReader datagram, Address from) {
+    default boolean intercepts(DatagramReader datagram, Endpoint from) {
         return false;
     }
 
@@ -70,6 +74,11 @@ public interface Extension {
      * point, so it may send to any address.
      */
     default void settle() {}
+
+    /** Touches the objects that most of this protocol's inputs need, to cache them. The result is meaningless. */
+    default int prefetch() {
+        return 0;
+    }
 
     /** Called when the agent is about to leave. */
     default void leave() {}

@@ -1,7 +1,7 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +11,10 @@ public interface Host {
     /**
      * Lends a writer for one datagram. The agent returns it with {@link #send}, or discards it by borrowing another.
      */
-    DatagramWriter lend(Address to);
+    DatagramWriter lend(Endpoint to);
 
     /** Sends the datagram last lent. It may be lost, duplicated or reordered without notice. */
-    void send(Address to, DatagramWriter datagram);
+    void send(Endpoint to, DatagramWriter datagram);
 
     /**
      * Schedules one call of the agent with {@code token}. A host with coarse ticks may fire up to half a tick early.
@@ -66,5 +66,10 @@ public interface Host {
     /** Reports a completed exchange. Can be overridden for the same reason. */
     default void exchanged(int exchange, long peer, Event.Agreement agreement, long durationNanos) {
         observe(new Event.ExchangeCompleted(exchange, peer, agreement, durationNanos));
+    }
+
+    /** Reports a gossip round. Can be overridden for the same reason. */
+    default void roundStarted(int contacts, int rumours) {
+        observe(new Event.RoundStarted(contacts, rumours));
     }
 }

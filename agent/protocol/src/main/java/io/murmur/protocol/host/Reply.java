@@ -1,11 +1,13 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reply {
     private @Nullable AgentContext responder;
-    private @Nullable Address requester;
+    private @Nullable Endpoint requester;
     private Scope reach = Scope.GROUP;
     private @Nullable DatagramWriter open;
     private boolean exhausted;
@@ -28,7 +30,7 @@ public final class Reply {
      * @param sharedReach the narrowest scope shared with the sender: {@link Scope#GROUP} within a group, otherwise
      *     {@link Scope#SWARM}
      */
-    public Reply reset(AgentContext local, Address to, Scope sharedReach) {
+    public Reply reset(AgentContext local, Endpoint to, Scope sharedReach) {
         responder = local;
         requester = to;
         reach = sharedReach;
@@ -44,6 +46,10 @@ public final class Reply {
     }
 
     public Address to() {
+        return requester().address();
+    }
+
+    private Endpoint requester() {
         return Objects.requireNonNull(requester, "no reply in progress");
     }
 
@@ -77,6 +83,29 @@ public final class Reply {
             flush();
             datagram().compared(exchange, same);
         }
+    }
+
+    /**
+     * Adds the response to a ping.
+     *
+     * @param priority whether its datagram may use the budget reserved for urgent messages
+     */
+    public void ack(int sequence, boolean priority) {
+        if (!datagram().ack(sequence)) {
+            flush();
+            datagram().ack(sequence);
+        }
+        urgent |= priority;
+    }
+
+    /** Adds an extension message, whose body the caller writes. See {@link DatagramWriter#extension(int)}. */
+    public @Nullable ByteBuffer extension(int length) {
+        ByteBuffer body = datagram().extension(length);
+        if (body == null) {
+            flush();
+            body = datagram().extension(length);
+        }
+        return body;
     }
 
     /** Adds a message, and marks its datagram as urgent. */
@@ -121,7 +150,7 @@ public final class Reply {
         DatagramWriter datagram = open;
         open = null;
         if (datagram != null && datagram.filled()) {
-            exhausted |= !(urgent ? local().sendUrgent(to(), datagram) : local().send(to(), datagram));
+            exhausted |= !(urgent ? local().sendUrgent(requester(), datagram) : local().send(requester(), datagram));
         }
         urgent = false;
         if (throttled) {
@@ -133,7 +162,7 @@ public final class Reply {
     private DatagramWriter datagram() {
         DatagramWriter datagram = open;
         if (datagram == null) {
-            datagram = local().open(to(), reach);
+            datagram = local().open(requester(), reach);
             open = datagram;
         }
         return datagram;

@@ -1,6 +1,7 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Address;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,10 +13,20 @@ import java.util.stream.Stream;
  * @param remembered the addresses of members from the agent's previous run
  */
 public record SeedList(List<Address> configured, boolean unresolved, List<Address> remembered) {
+    public SeedList {
+        configured = List.copyOf(new LinkedHashSet<>(configured));
+    }
+
     public static SeedList of(List<Address> configured) {
         return new SeedList(configured, false, List.of());
     }
 
+    /** Returns whether there is no seed, nor a name that may resolve to one. */
+    public boolean isEmpty() {
+        return configured.isEmpty() && !unresolved && remembered.isEmpty();
+    }
+
+    /** Returns the configured and the remembered addresses, each once. */
     public List<Address> addresses() {
         return remembered.isEmpty()
                 ? configured
@@ -24,8 +35,16 @@ public record SeedList(List<Address> configured, boolean unresolved, List<Addres
                         .toList();
     }
 
+    /** Returns the addresses without an agent's own. */
+    public List<Address> without(Address self) {
+        List<Address> all = addresses();
+        return all.contains(self)
+                ? all.stream().filter(address -> !address.equals(self)).toList()
+                : all;
+    }
+
     /** Returns whether the configuration names another agent. If so, the agent waits for a seed indefinitely. */
     public boolean namesOthersThan(Address self) {
-        return unresolved || configured.stream().anyMatch(address -> !address.equals(self));
+        return unresolved || configured.size() > (configured.contains(self) ? 1 : 0);
     }
 }

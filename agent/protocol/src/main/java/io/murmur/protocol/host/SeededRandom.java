@@ -31,7 +31,12 @@ public final class SeededRandom {
      * @param bound at least 1
      */
     public int nextInt(int bound) {
-        return (int) (((nextLong() >>> 33) * bound) >>> 31);
+        return below(bound, nextLong());
+    }
+
+    /** Returns what {@link #nextInt} makes of these random bits. */
+    public static int below(int bound, long randomBits) {
+        return (int) (((randomBits >>> 33) * bound) >>> 31);
     }
 
     /** Returns a number in [0, 1). */

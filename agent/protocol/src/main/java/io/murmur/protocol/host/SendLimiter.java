@@ -72,12 +72,16 @@ public final class SendLimiter {
 
     /** Returns whether another datagram may carry entries in this interval. */
     boolean acceptsEntries() {
-        return payloadsAvailable() > 0;
+        rollOver();
+        return sentWithEntries == 0 || payloadsAvailable() > 0;
     }
 
     /** Returns whether a datagram without entries may be sent now. */
     public boolean hasBudget() {
         int available = available();
+        if (entriesWaiting == 0) {
+            return available > 0;
+        }
         int waiting = Math.min(entriesWaiting - sentWithEntries, payloadsAvailable());
         return available > (waiting <= 0 ? 0 : waiting + budget.responseReserve());
     }
@@ -156,18 +160,22 @@ public final class SendLimiter {
 
     /** Rolls over to the interval of the current input, if necessary. */
     private void rollOver() {
-        long nowNanos = local.nowNanos();
-        long passedNanos = nowNanos - startNanos;
-        if (passedNanos >= budget.intervalNanos()) {
-            load = passedNanos < 2 * budget.intervalNanos() ? currentLoad() : 0;
-            startNanos = nowNanos - Math.floorMod(nowNanos, budget.intervalNanos());
-            sent = 0;
-            sentUrgent = 0;
-            sentWithEntries = 0;
-            bytes = 0;
-            bytesWithEntries = 0;
-            entriesWaiting = entriesWaitingNext;
-            urgentMax = urgentMaxNext;
+        if (local.nowNanos() - startNanos >= budget.intervalNanos()) {
+            startInterval(local.nowNanos());
         }
+    }
+
+    private void startInterval(long nowNanos) {
+        long interval = budget.intervalNanos();
+        boolean consecutive = nowNanos - startNanos < 2 * interval;
+        load = consecutive ? currentLoad() : 0;
+        startNanos = consecutive ? startNanos + interval : nowNanos - Math.floorMod(nowNanos, interval);
+        sent = 0;
+        sentUrgent = 0;
+        sentWithEntries = 0;
+        bytes = 0;
+        bytesWithEntries = 0;
+        entriesWaiting = entriesWaitingNext;
+        urgentMax = urgentMaxNext;
     }
 }

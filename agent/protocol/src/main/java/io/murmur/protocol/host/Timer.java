@@ -16,6 +16,8 @@ public final class Timer {
     public static final int EXPIRY = 9;
     public static final int CONTENT = 10;
     public static final int WATERMARK = 13;
+    public static final int REGISTRATION = 14;
+    public static final int ARRIVALS = 15;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

@@ -15,18 +15,27 @@ public record Toolkit(
         Hasher hasher,
         DatagramReader reader,
         Reply reply,
+        RoundScratch round,
         EntryDecoder entries,
         Transitions transitions,
         Verifier verifier,
         UnaryOperator<Member> members) {
-    /** Creates a toolkit with its own reader and reply. */
+    /** Creates a toolkit with its own reader, reply and scratch space. */
     public Toolkit(
             Hasher hasher,
             EntryDecoder entries,
             Transitions transitions,
             Verifier verifier,
             UnaryOperator<Member> members) {
-        this(hasher, new DatagramReader(entries), new Reply(), entries, transitions, verifier, members);
+        this(
+                hasher,
+                new DatagramReader(entries),
+                new Reply(),
+                new RoundScratch(),
+                entries,
+                transitions,
+                verifier,
+                members);
     }
 
     /** Creates a toolkit that does not intern claims. */

@@ -29,4 +29,9 @@ public interface Transitions {
     default Roster apply(Roster before, Member claim) {
         return before.with(claim);
     }
+
+    /** Returns a roster that is equal to this one, which other agents probably have too. */
+    default Roster share(Roster roster) {
+        return roster;
+    }
 }

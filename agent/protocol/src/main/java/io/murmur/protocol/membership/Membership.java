@@ -39,6 +39,11 @@ public final class Membership implements Piggyback {
     /** Null until a roster digest differs, or an agent joins through this one. */
     private @Nullable RosterSync rosters;
 
+    /** Null unless this agent has entered a group, and waits to be announced. */
+    private @Nullable Registration registration;
+    /** Null until a new member registers with this agent. */
+    private @Nullable Arrivals arrivals;
+
     private long startedNanos;
 
     public Membership(AgentContext local, MembershipSettings settings, Extension extension) {
@@ -70,12 +75,20 @@ public final class Membership implements Piggyback {
     /** Applies the claims in a datagram, or queues them for verification. */
     public void applyClaims(DatagramReader datagram, Address from) {
         long sender = datagram.sender();
+        NewMembers added = new NewMembers(local, settings, this);
         for (int i = 0; i < datagram.size(); i++) {
-            switch (datagram.message(i)) {
-                case Message.Update update -> receive(update.member(), update.source(), true, sender, from);
-                case Message.Known known -> receive(known.member(), sender, false, sender, from);
-                default -> {}
+            Message message = datagram.message(i);
+            if (message instanceof Message.Known(Member member) && !added.offer(member)) {
+                added.flush();
+                receive(member, sender, false, sender, from);
+            } else if (message instanceof Message.Update(Member member, long source)) {
+                added.flush();
+                receive(member, source, true, sender, from);
             }
+        }
+        added.flush();
+        if (local.group() != 0 && local.roster().digest() == datagram.rosterDigest()) {
+            local.roster(local.tools().transitions().share(local.roster()));
         }
     }
 
@@ -120,7 +133,12 @@ public final class Membership implements Piggyback {
     public void claim(Member member) {
         if (member.id() == local.id()) {
             claims.clear();
-            claims.add(member, local.id());
+            registration = isLargeGroup() ? new Registration(local, settings, claims) : null;
+            if (registration == null) {
+                claims.add(member, local.id());
+            } else {
+                registration.start();
+            }
         } else if (member.status() == Status.DEAD && local.roster().find(member.id()) == null) {
             apply(member, local.nowMillis(), true); // a dead member of a former group, with the time of death
         } else {
@@ -130,6 +148,35 @@ public final class Membership implements Piggyback {
                 discovery.onDeadFound();
             }
         }
+    }
+
+    /** In a small group gossip is as cheap as a batch, and a flat swarm is too large for one agent to address. */
+    private boolean isLargeGroup() {
+        return local.group() != 0 && local.roster().live() > SMALL_SWARM_MAX;
+    }
+
+    /** Handles the timeout of a registration. */
+    public void onRegistrationTimer(long turn) {
+        if (registration != null && registration.endsAt(turn)) {
+            registration = null;
+        }
+    }
+
+    /** Handles the timer of the next batch of arrivals. */
+    public void onArrivalsTimer() {
+        arrivals().announce();
+    }
+
+    private Arrivals arrivals() {
+        if (arrivals == null) {
+            arrivals = new Arrivals(local, claims);
+        }
+        return arrivals;
+    }
+
+    /** Returns whether this agent compares rosters. One that is registering is about to receive a whole roster. */
+    public boolean comparesRosters() {
+        return registration == null;
     }
 
     /** Restores dead members from a previous run, unless they died too long ago. */
@@ -198,6 +245,9 @@ public final class Membership implements Piggyback {
      */
     private void onClaimAboutSelf(Member claimed) {
         Member self = local.self();
+        if (claimed.equals(self)) {
+            registration = null;
+        }
         boolean duplicate = isAboutDuplicate(claimed, self);
         boolean later = Member.isLater(claimed.incarnation(), self.incarnation());
         boolean conflicting =
@@ -241,11 +291,15 @@ public final class Membership implements Piggyback {
         } else if (broadcast || replaced) {
             claims.add(member, forwarded);
         }
-        if (verifier != null) {
-            verifier.onApplied(member);
-        }
+        onApplied(member, forwarded);
         if (member.status() == Status.SUSPECT) {
             startSuspicion(member, source);
+        }
+    }
+
+    void onApplied(Member member, long forwarded) {
+        if (verifier != null) {
+            verifier.onApplied(member);
         }
         discovery.onClaim(member, forwarded);
     }
@@ -324,9 +378,9 @@ public final class Membership implements Piggyback {
      * Acknowledges a ping. If it came from an address other than the member's, there is either a NAT in between or a
      * duplicate identity. The member is notified, at a limited rate, so that it can find out which.
      */
-    public void onPing(Message.Ping message, DatagramReader datagram, Reply reply) {
-        if (message.target() == local.id()) {
-            prober.acknowledge(message, datagram, reply);
+    public void onPing(int sequence, long target, DatagramReader datagram, Reply reply) {
+        if (target == local.id()) {
+            prober.acknowledge(sequence, datagram, reply);
         }
         Member current = local.roster().find(datagram.sender());
         if (current != null && !current.address().equals(reply.to())) {
@@ -336,8 +390,8 @@ public final class Membership implements Piggyback {
     }
 
     /** Handles an ack, after the claims in its datagram. */
-    public void onAck(Message.Ack message, long sender) {
-        Check check = prober.onAck(message, sender);
+    public void onAck(int sequence, long sender) {
+        Check check = prober.onAck(sequence, sender);
         if (check != null) {
             verifier().onAck(check, sender == check.claim.id());
         }
@@ -380,7 +434,7 @@ public final class Membership implements Piggyback {
      */
     public void onJoin(Message.Join message, long sender, boolean sameGroup, Reply reply) {
         if (sameGroup) {
-            receive(message.self(), message.self().id(), true, sender, reply.to());
+            admit(message.self(), sender, reply.to());
         }
         if (!reply.to().equals(message.self().address())) {
             duplicates().warn(message.self(), message.self().at(reply.to()), 1);
@@ -394,6 +448,16 @@ public final class Membership implements Piggyback {
             reply.add(dead);
             return !reply.exhausted();
         });
+    }
+
+    /** Applies the claim of a join request. If a new member registers itself, this agent announces it. */
+    private void admit(Member claimed, long sender, Address from) {
+        boolean registers =
+                isLargeGroup() && sender == claimed.id() && local.roster().find(sender) == null;
+        receive(claimed, claimed.id(), !registers, sender, from);
+        if (registers && claimed.status() == Status.ALIVE) {
+            arrivals().add(claimed);
+        }
     }
 
     /** Announces that this agent is leaving. From now on it does not count itself as live. */

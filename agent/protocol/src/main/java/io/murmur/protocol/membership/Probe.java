@@ -10,6 +10,9 @@ final class Probe {
 
     final int sequence;
     final Member target;
+    /** A copy, because reading the member again would cost a cache miss in a large simulation. */
+    final long targetId;
+
     final long startNanos;
     /** Null if this probe is the agent's own. */
     @Nullable
@@ -35,6 +38,7 @@ final class Probe {
     Probe(int sequence, Member target, long startNanos) {
         this.sequence = sequence;
         this.target = target;
+        this.targetId = target.id();
         this.startNanos = startNanos;
     }
 

@@ -44,7 +44,7 @@ public final class Prober {
 
     private @Nullable Probe open;
     private int sequence;
-    private long turn;
+    private int turn;
     private int slot;
     private int stride = 1;
     private int remaining;
@@ -67,7 +67,7 @@ public final class Prober {
 
     /** Handles the probe interval timer. */
     public void onInterval(long firedTurn) {
-        if (firedTurn != turn) {
+        if ((int) firedTurn != turn) {
             return;
         }
         Member target = nextTarget();
@@ -103,17 +103,22 @@ public final class Prober {
         Roster roster = local.roster();
         int slots = roster.slots();
         for (int attempt = 0; attempt < slots; attempt++) {
-            if (remaining <= 0 || slot >= slots) {
+            if (expectedSlot() < 0) {
                 shuffle(slots);
             }
             Member member = roster.at(slot);
-            slot = (int) (((long) slot + stride) % slots);
+            slot = (slot + stride) % slots;
             remaining--;
             if (member != null && member.status().live() && member.id() != local.id()) {
                 return member;
             }
         }
         return null;
+    }
+
+    /** Returns the slot of the next target, or -1 if a new cycle begins at a random slot. */
+    public int expectedSlot() {
+        return remaining <= 0 || slot >= local.roster().slots() ? -1 : slot;
     }
 
     private void shuffle(int slots) {
@@ -143,7 +148,7 @@ public final class Prober {
     /** Probes a new suspect, unless that is under way or many probes are in flight. */
     void probeEagerly(Member suspect) {
         int own = count(probe -> probe.request == null);
-        if (own < EAGER_MAX && count(probe -> probe.request == null && probe.target.id() == suspect.id()) == 0) {
+        if (own < EAGER_MAX && count(probe -> probe.request == null && probe.targetId == suspect.id()) == 0) {
             start(newProbe(suspect));
         }
     }
@@ -160,15 +165,11 @@ public final class Prober {
     }
 
     /** Acknowledges a ping, and confirms or refutes any claim about this agent that came with it. */
-    void acknowledge(Message.Ping ping, DatagramReader datagram, Reply reply) {
-        if (datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
+    void acknowledge(int number, DatagramReader datagram, Reply reply) {
+        if (datagram.hasUpdates() && datagram.group() == local.group() && hasClaimAboutSelf(datagram)) {
             reply.add(new Message.Update(local.self(), local.id()));
         }
-        if (usesReserve(datagram.sender())) {
-            reply.addUrgent(new Message.Ack(ping.sequence()));
-        } else {
-            reply.add(new Message.Ack(ping.sequence()));
-        }
+        reply.ack(number, usesReserve(datagram.sender()));
     }
 
     private boolean hasClaimAboutSelf(DatagramReader datagram) {
@@ -228,14 +229,16 @@ public final class Prober {
     private void ping(Probe probe, @Nullable Member current) {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
-        datagram.write(new Message.Ping(probe.sequence, probe.target.id()));
+        datagram.ping(probe.sequence, probe.targetId);
         if (probe.check != null) {
             datagram.update(probe.check.carried, local.id());
         } else if (current != null && current.status() == Status.SUSPECT) {
             datagram.update(current, local.id());
         }
         claims.fill(datagram, datagram.capacity());
-        discovery.piggybackDead(datagram::write);
+        if (local.roster().dead() > 0) {
+            discovery.piggybackDead(datagram::write);
+        }
         probe.throttled |= !send(probe, to, datagram);
     }
 
@@ -259,7 +262,7 @@ public final class Prober {
             respond(probe, probe.request, false);
         } else if (!probe.retried) {
             probe.retried = true;
-            ping(probe, local.roster().find(probe.target.id()));
+            ping(probe, local.roster().find(probe.targetId));
             if (probe.check == null || probe.check.usesRelays()) {
                 requestRelays(probe);
             }
@@ -276,11 +279,11 @@ public final class Prober {
         int wanted = relays();
         for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
             Member relay = local.randomPeer();
-            if (relay != null && relay.id() != probe.target.id() && probe.relayIndex(relay.id()) < 0) {
+            if (relay != null && relay.id() != probe.targetId && probe.relayIndex(relay.id()) < 0) {
                 probe.relays = Arrays.copyOf(probe.relays, probe.relays.length + 1);
                 probe.relays[probe.relays.length - 1] = relay.id();
                 DatagramWriter datagram = local.open(relay.address());
-                datagram.write(new Message.PingRequest(probe.sequence, probe.target.id(), probe.target.address()));
+                datagram.write(new Message.PingRequest(probe.sequence, probe.targetId, probe.target.address()));
                 if (probe.check instanceof Suspicion suspicion) { // so that the relay's ping carries it too
                     datagram.update(suspicion.claim, suspicion.source);
                 }
@@ -302,7 +305,7 @@ public final class Prober {
 
     private void fail(Probe probe) {
         local.observe(
-                new Event.ProbeCompleted(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
+                new Event.ProbeCompleted(probe.targetId, ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         if (probe.check == null) {
             // a nack proves that the local link works; each missing one suggests a local problem
             changeAwareness(probe.relays.length > 0 ? probe.relays.length - probe.nacks() : 1);
@@ -311,9 +314,9 @@ public final class Prober {
 
     /** Handles an ack from the target or from one of the relays. Returns the check that it ends, or null. */
     @Nullable
-    Check onAck(Message.Ack message, long sender) {
-        Probe probe = find(message.sequence());
-        if (probe == null || (sender != probe.target.id() && probe.relayIndex(sender) < 0)) {
+    Check onAck(int number, long sender) {
+        Probe probe = find(number);
+        if (probe == null || (sender != probe.targetId && probe.relayIndex(sender) < 0)) {
             return null;
         }
         remove(probe);
@@ -324,14 +327,14 @@ public final class Prober {
         if (probe.check == null) {
             changeAwareness(-1);
         }
-        ProbeOutcome outcome = sender == probe.target.id() ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
-        local.observe(new Event.ProbeCompleted(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
+        ProbeOutcome outcome = sender == probe.targetId ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
+        local.observe(new Event.ProbeCompleted(probe.targetId, outcome, local.nowNanos() - probe.startNanos));
         return probe.check;
     }
 
     /** Sends a relay's result, and any refutation by the target, because the requester may have no link to it. */
     private void respond(Probe probe, Probe.Request request, boolean acknowledged) {
-        Member current = local.roster().find(probe.target.id());
+        Member current = local.roster().find(probe.targetId);
         DatagramWriter datagram = local.open(request.address());
         datagram.write(acknowledged ? new Message.Ack(request.sequence()) : new Message.Nack(request.sequence()));
         if (acknowledged && current != null && current.status() == Status.ALIVE && current.incarnation() > 0) {

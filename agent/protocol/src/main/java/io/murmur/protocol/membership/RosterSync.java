@@ -16,7 +16,7 @@ public final class RosterSync {
     private static final int KNOWN_MAX = 4_096;
 
     /** The maximum number of members sent to a joining agent that is not yet in this group. */
-    private static final int FIRST_KNOWN_MAX = 24;
+    private static final int FIRST_KNOWN_MAX = 16;
 
     private final AgentContext local;
     private final MembershipSettings settings;
@@ -58,6 +58,7 @@ public final class RosterSync {
         Sums mine = local.roster().sums(bits);
         sendMembers(
                 reply,
+                randomSlot(),
                 member -> {
                     int bucket = Roster.bucket(member.id(), bits);
                     return mine.at(bucket) != message.sums().at(bucket);
@@ -68,20 +69,26 @@ public final class RosterSync {
         }
     }
 
-    /** Sends a joining group member the full roster, and any other agent a few live members. */
+    /**
+     * Sends a joining group member the full roster. Any other agent gets the live members with the lowest ids, because
+     * it {@linkplain Registration registers} with the first, or with the first of its half if the group splits.
+     */
     void introduce(boolean sameGroup, Reply reply) {
         if (sameGroup) {
-            sendMembers(reply, member -> true, KNOWN_MAX);
+            sendMembers(reply, randomSlot(), member -> true, KNOWN_MAX);
         } else {
-            sendMembers(reply, member -> member.status().live(), FIRST_KNOWN_MAX);
+            sendMembers(reply, 0, member -> member.status().live(), FIRST_KNOWN_MAX);
         }
     }
 
-    /** Sends up to {@code limit} matching members, starting at a random slot. */
-    private void sendMembers(Reply reply, Predicate<Member> filter, int limit) {
+    private int randomSlot() {
+        return local.random().nextInt(local.roster().slots());
+    }
+
+    /** Sends up to {@code limit} matching members, starting at a slot. */
+    private void sendMembers(Reply reply, int first, Predicate<Member> filter, int limit) {
         Roster roster = local.roster();
         int slots = roster.slots();
-        int first = local.random().nextInt(slots);
         int sent = 0;
         for (int i = 0; i < slots && sent < limit && !reply.exhausted(); i++) {
             Member member = roster.at((first + i) % slots);

@@ -47,14 +47,14 @@ public final class SwarmDiscovery {
 
     /** Replaces the seeds. A host that resolves names may call this at any time. */
     public void seeds(SeedList list) {
+        if (list.isEmpty()) {
+            seeds = List.of();
+            required = false;
+            return;
+        }
         Address self = local.self().address();
         boolean none = seeds.isEmpty();
-        seeds = list.addresses().isEmpty()
-                ? List.of()
-                : list.addresses().stream()
-                        .filter(address -> !address.equals(self))
-                        .distinct()
-                        .toList();
+        seeds = list.without(self);
         required = list.namesOthersThan(self);
         if (attempts > 0 && none && !seeds.isEmpty()) {
             attempts = 0;

@@ -2,14 +2,13 @@ package io.murmur.protocol.merkle;
 
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
-import java.util.Objects;
 import org.bouncycastle.crypto.digests.Blake3Digest;
 import org.bouncycastle.crypto.params.Blake3Parameters;
 
 /**
  * Computes BLAKE3 hashes, with one keyed digest per {@link Domain}.
  *
- * <p>Domain keys are derived once, so hashing a trie node (64 bytes) costs one compression. Not thread-safe: each
+ * <p>A domain's key is derived at its first use, so an instance is cheap to create, and hashing a trie node (64 bytes) costs one compression. Not thread-safe: each
  * thread needs its own instance.
  */
 public final class Hasher {
@@ -18,14 +17,6 @@ public final class Hasher {
     private final byte[] scratch = new byte[2 * Hash.BYTES];
     private final byte[] output = new byte[Hash.BYTES];
     private long count;
-
-    public Hasher() {
-        for (Domain domain : Domain.values()) {
-            Blake3Digest digest = new Blake3Digest(Hash.BITS);
-            digest.init(Blake3Parameters.context(domain.context().getBytes(StandardCharsets.US_ASCII)));
-            digests.put(domain, digest);
-        }
-    }
 
     /** Returns the hash of a key. */
     public Hash key(byte[] bytes, int offset, int length) {
@@ -74,7 +65,7 @@ public final class Hasher {
      */
     public Hash hash(Domain domain, byte[] bytes, int offset, int length) {
         count++;
-        Blake3Digest digest = Objects.requireNonNull(digests.get(domain));
+        Blake3Digest digest = digests.computeIfAbsent(domain, Hasher::digest);
         digest.update(bytes, offset, length);
         digest.doFinal(output, 0);
         return Hash.read(output, 0);
@@ -83,6 +74,12 @@ public final class Hasher {
     /** Returns the number of hashes computed so far. */
     public long count() {
         return count;
+    }
+
+    private static Blake3Digest digest(Domain domain) {
+        Blake3Digest digest = new Blake3Digest(Hash.BITS);
+        digest.init(Blake3Parameters.context(domain.context().getBytes(StandardCharsets.US_ASCII)));
+        return digest;
     }
 
     private Hash pair(Domain domain, Hash left, Hash right) {

@@ -71,6 +71,16 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         return leaf(find(top, 0, key));
     }
 
+    /** Returns the last leaf whose key starts with these 64 bits, or null. */
+    public @Nullable L withPrefix(long prefix) {
+        Node node = top;
+        for (int level = 0; node instanceof Branch branch; level++) {
+            boolean right = level < Long.SIZE ? (prefix << level) < 0 : branch.right() != null;
+            node = right ? branch.right() : branch.left();
+        }
+        return node instanceof Leaf leaf && leaf.key().prefix() == prefix ? leaf(leaf) : null;
+    }
+
     /** Returns this trie with one leaf added or replaced. */
     public Trie<L> put(L leaf) {
         return with(new Batch(new Leaf[] {leaf}).applyTo(top));

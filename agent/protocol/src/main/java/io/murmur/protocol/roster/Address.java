@@ -7,7 +7,7 @@ package io.murmur.protocol.roster;
  * @param low the lower 64 bits of the address
  * @param port 0 to 65,535
  */
-public record Address(long high, long low, int port) implements Comparable<Address> {
+public record Address(long high, long low, int port) implements Endpoint, Comparable<Address> {
     /** The encoded length in bytes. */
     public static final int BYTES = 18;
 
@@ -15,6 +15,11 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         if (port < 0 || port > 0xFFFF) {
             throw new IllegalArgumentException("port " + port + " is not in 0..65535");
         }
+    }
+
+    @Override
+    public Address address() {
+        return this;
     }
 
     /** Orders by address, then by port, so that agents in the same subnet are adjacent. */

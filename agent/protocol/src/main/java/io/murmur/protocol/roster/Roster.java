@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Roster {
     private static final int BLOCK_MAX = 256;
+    private static final int IDS_PER_LINE = 8;
     private static final long[][] NO_IDS = {};
     private static final Roster EMPTY = new Roster(new Member[0][], NO_IDS, Totals.NONE);
 
@@ -137,14 +138,29 @@ public final class Roster {
      * over all members. Each attempt uses 64 random bits.
      */
     public @Nullable Member draw(long randomBits) {
-        if (size() == 0) {
-            return null;
-        }
+        return size() == 0 ? null : at(slotFor(randomBits));
+    }
+
+    /** Returns the slot that {@link #draw} reads. The roster must not be empty. */
+    public int slotFor(long randomBits) {
         int width = blocks.length == 1 ? blocks[0].length : BLOCK_MAX;
         int block = (int) (((randomBits >>> 32) * blocks.length) >>> 32);
-        int index = (int) (((randomBits & 0xFFFFFFFFL) * width) >>> 32);
-        Member[] chosen = blocks[block];
-        return index < chosen.length ? chosen[index] : null;
+        return block * BLOCK_MAX + (int) (((randomBits & 0xFFFFFFFFL) * width) >>> 32);
+    }
+
+    /** Touches where {@link #find} starts its search, to load that into the CPU cache. The result is meaningless. */
+    @SuppressWarnings("ReferenceEquality") // reads the references, but not yet the members
+    public long prefetch(long id) {
+        int block = blockOf(id);
+        if (block < 0) {
+            return 0;
+        }
+        int last = blocks[block].length - 1;
+        int index = Math.clamp(expectedIndex(block, id), 0, last);
+        return idAt(block, index)
+                + idAt(block, Math.max(index - IDS_PER_LINE, 0))
+                + idAt(block, Math.min(index + IDS_PER_LINE, last))
+                + (blocks[block][index] == blocks[block][last] ? 1 : 0);
     }
 
     /** Returns the member in a slot, 0 to {@link #slots()} - 1, or null if the slot is vacant. */
@@ -205,6 +221,30 @@ public final class Roster {
         Member[][] copy = blocks.clone();
         copy[block] = changed;
         return new Roster(copy, ids, layout, totals.minus(before).plus(member));
+    }
+
+    /** Returns this roster with new members, which are in the order of their ids. A small roster is copied once. */
+    public Roster withNew(List<Member> members) {
+        if (blocks.length != 1 || size() + members.size() > BLOCK_MAX) {
+            Roster grown = this;
+            for (Member member : members) {
+                grown = grown.with(member);
+            }
+            return grown;
+        }
+        Member[] merged = new Member[size() + members.size()];
+        Totals sum = totals;
+        int copied = 0;
+        for (int i = 0; i < members.size(); i++) {
+            Member member = members.get(i);
+            int index = -indexIn(0, member.id()) - 1;
+            System.arraycopy(blocks[0], copied, merged, copied + i, index - copied);
+            merged[index + i] = member;
+            copied = index;
+            sum = sum.plus(member);
+        }
+        System.arraycopy(blocks[0], copied, merged, copied + members.size(), size() - copied);
+        return new Roster(new Member[][] {merged}, NO_IDS, sum);
     }
 
     /** Returns this roster without the member with that id. */

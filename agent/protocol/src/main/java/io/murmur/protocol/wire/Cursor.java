@@ -14,16 +14,12 @@ final class Cursor {
     private int end;
     private @Nullable Malformed error;
 
-    /**
-     * Resets the cursor to a byte range.
-     *
-     * @param known an error that was already found, or null
-     */
-    void reset(byte[] from, int at, int until, @Nullable Malformed known) {
+    /** Resets the cursor to a byte range. */
+    void reset(byte[] from, int at, int until) {
         bytes = from;
         position = at;
         end = until;
-        error = known;
+        error = null;
     }
 
     /** Returns the first error, or null. */
@@ -37,6 +33,14 @@ final class Cursor {
         if (error == null) {
             error = reason;
         }
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    int position() {
+        return position;
     }
 
     /** Returns the number of bytes remaining. */

@@ -15,20 +15,20 @@ public final class DatagramLayout {
     /** Flag: the root and the messages cover only swarm-scoped entries. */
     static final int SWARM = 2;
 
-    static final int FLAGS_AT = 1;
-    static final int SENDER_AT = 2;
-    static final int GROUP_AT = 10;
-    static final int ROSTER_AT = 18;
+    public static final int FLAGS_AT = 1;
+    public static final int SENDER_AT = 2;
+    public static final int GROUP_AT = 10;
+    public static final int ROSTER_AT = 18;
     static final int WATERMARK_AT = 26;
-    static final int ROOT_AT = 34;
+    public static final int ROOT_AT = 34;
     /** The length of the header in bytes. */
     public static final int HEADER_BYTES = 66;
 
-    static final int DIGEST = 1;
-    static final int SAME = 2;
-    static final int DIFFERS = 3;
+    public static final int DIGEST = 1;
+    public static final int SAME = 2;
+    public static final int DIFFERS = 3;
     static final int PUSH = 4;
-    static final int OFFER = 5;
+    public static final int OFFER = 5;
     static final int WANT = 6;
     static final int FRAGMENT = 7;
     static final int NODES = 8;
@@ -38,12 +38,12 @@ public final class DatagramLayout {
     static final int JOIN = 16;
     static final int UPDATE = 17;
     static final int ROSTERS = 18;
-    static final int PING = 19;
-    static final int ACK = 20;
+    public static final int PING = 19;
+    public static final int ACK = 20;
     static final int NACK = 21;
     static final int PING_REQUEST = 22;
-    static final int KNOWN = 23;
-    static final int EXTENSION = 32;
+    public static final int KNOWN = 23;
+    public static final int EXTENSION = 32;
 
     /** Added to the kind of a push or first fragment that is followed by a {@link CreationContext}. */
     static final int TRACED = 64;
@@ -86,7 +86,26 @@ public final class DatagramLayout {
         };
     }
 
-    static long u64(byte[] bytes, int at) {
+    /** Returns whether a message of this kind carries entries or claims, and so requires {@link #UPDATES}. */
+    static boolean isUpdate(int kind) {
+        return switch (kind & ~TRACED) {
+            case PUSH, FRAGMENT, CHUNK, JOIN, UPDATE, KNOWN -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns the length of a message's fields if it is fixed and every value is valid, and otherwise 0. */
+    static int plainBytes(int kind) {
+        return switch (kind) {
+            case DIGEST, SAME, DIFFERS, ACK, NACK -> Integer.BYTES;
+            case PING -> Integer.BYTES + Long.BYTES;
+            case OFFER -> 3 * Long.BYTES;
+            default -> 0;
+        };
+    }
+
+    /** Reads a big-endian number. */
+    public static long u64(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
     }
 
@@ -94,7 +113,8 @@ public final class DatagramLayout {
         LONGS.set(bytes, at, value);
     }
 
-    static int i32(byte[] bytes, int at) {
+    /** Reads a big-endian number. */
+    public static int i32(byte[] bytes, int at) {
         return (int) INTS.get(bytes, at);
     }
 

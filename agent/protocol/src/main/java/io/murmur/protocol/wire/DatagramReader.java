@@ -1,49 +1,102 @@
 package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Status;
-import io.murmur.protocol.roster.Sums;
-import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A strict datagram parser. {@link #read} accepts the entire datagram or returns an error, in which case none of it may
  * be used. One instance is reused for all datagrams of a thread; its accessors refer to the last one read.
+ *
+ * <p>Messages that are valid if they have the right length are read in place, and become objects only on request. They
+ * are all that an idle swarm sends. The datagram's bytes must not change while it is in use.
  */
 public final class DatagramReader {
-    private final EntryDecoder entries;
-    private final List<Message> messages = new ArrayList<>();
-    private final List<Message> view = Collections.unmodifiableList(messages);
+    private static final int MESSAGES_INITIAL = 8;
 
     private final Cursor in = new Cursor();
+    private final MessageDecoder decoder;
     private byte[] bytes = new byte[0];
     private int start;
+    private int size;
     private boolean hasUpdates;
+    /** The offset of each message's first field. */
+    private int[] offsets = new int[MESSAGES_INITIAL];
+    /** The messages that have been decoded, by index. */
+    private @Nullable Message[] decoded = new Message[MESSAGES_INITIAL];
+
+    private boolean hasDecoded;
 
     public DatagramReader(EntryDecoder entries) {
-        this.entries = entries;
+        this.decoder = new MessageDecoder(entries, in);
     }
 
     /** Parses {@code length} bytes at {@code offset}. Returns null if they are well formed. */
     public @Nullable Malformed read(byte[] from, int offset, int length) {
-        messages.clear();
+        clear();
         bytes = from;
         start = offset;
+        Malformed error = header(length);
+        if (error == null) {
+            error = index(offset + length);
+        }
+        if (error != null) {
+            clear();
+        }
+        return error;
+    }
+
+    private void clear() {
+        if (hasDecoded) {
+            Arrays.fill(decoded, 0, size, null);
+            hasDecoded = false;
+        }
+        size = 0;
         hasUpdates = false;
-        in.reset(from, offset + DatagramLayout.HEADER_BYTES, offset + length, header(length));
-        while (in.error() == null && in.left() > 0) {
-            Message message = next(in.u8());
-            if (message != null) {
-                messages.add(message);
+    }
+
+    /** Locates and validates the messages. */
+    private @Nullable Malformed index(int end) {
+        int at = start + DatagramLayout.HEADER_BYTES;
+        while (at < end) {
+            add(at + 1);
+            int plain = DatagramLayout.plainBytes(bytes[at]);
+            if (plain > 0) {
+                at += 1 + plain;
+            } else {
+                Malformed error = validate(at, end);
+                if (error != null) {
+                    return error;
+                }
+                at = in.position();
             }
         }
-        if (in.error() == null && hasUpdates != DatagramLayout.carriesUpdates(bytes, start)) {
-            in.reject(Malformed.FLAGS);
+        if (at > end) {
+            return Malformed.TRUNCATED;
+        }
+        return hasUpdates == DatagramLayout.carriesUpdates(bytes, start) ? null : Malformed.FLAGS;
+    }
+
+    private void add(int offset) {
+        if (size == offsets.length) {
+            offsets = Arrays.copyOf(offsets, 2 * size);
+            decoded = Arrays.copyOf(decoded, 2 * size);
+        }
+        offsets[size++] = offset;
+    }
+
+    /** Validates the last message, and leaves the cursor behind it. */
+    private @Nullable Malformed validate(int at, int end) {
+        in.reset(bytes, at, end);
+        if (bytes[at] == DatagramLayout.EXTENSION) {
+            decoder.skipExtension();
+        } else {
+            decoded[size - 1] = decoder.next();
+            hasDecoded = true;
+            hasUpdates |= DatagramLayout.isUpdate(bytes[at]);
         }
         return in.error();
     }
@@ -98,234 +151,112 @@ public final class DatagramReader {
         return Hash.read(bytes, start + DatagramLayout.ROOT_AT);
     }
 
-    /** Returns a view of the messages, in order. It is valid only until the next {@link #read}. */
-    public List<Message> messages() {
-        return view;
-    }
-
     /** Returns the number of messages. */
     public int size() {
-        return messages.size();
+        return size;
     }
 
-    /** Returns one of {@link #messages}, without going through the view. */
+    /** Returns the kind of a message, a constant of {@link DatagramLayout}. */
+    public int kind(int index) {
+        return bytes[offsets[index] - 1];
+    }
+
+    /** Returns whether any message is of this kind. */
+    public boolean contains(int kind) {
+        for (int i = 0; i < size; i++) {
+            if (kind(i) == kind) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the number of an exchange or a probe: the first field of a digest, a ping or their responses. */
+    public int number(int index) {
+        return DatagramLayout.i32(bytes, offsets[index]);
+    }
+
+    /** Returns the target of a {@link Message.Ping}. */
+    public long target(int index) {
+        return DatagramLayout.u64(bytes, offsets[index] + Integer.BYTES);
+    }
+
+    /** Returns the key of a {@link Message.Offer}. */
+    public long offeredKey(int index) {
+        return DatagramLayout.u64(bytes, offsets[index]);
+    }
+
+    /** Returns the version of a {@link Message.Offer}. */
+    public long offeredVersion(int index) {
+        return DatagramLayout.u64(bytes, offsets[index] + Long.BYTES);
+    }
+
+    /** Returns the owner of a {@link Message.Offer}. */
+    public long offeredOwner(int index) {
+        return DatagramLayout.u64(bytes, offsets[index] + 2 * Long.BYTES);
+    }
+
+    /** Returns a {@link Message.Offer} as an object. */
+    public Message.Offer offer(int index) {
+        return new Message.Offer(offeredKey(index), offeredVersion(index), offeredOwner(index));
+    }
+
+    /** Returns the first byte of a message's body if it is a {@link Message.Extension}, and otherwise -1. */
+    public int family(int index) {
+        return kind(index) == DatagramLayout.EXTENSION ? bytes[bodyOffset(index)] & 0xFF : -1;
+    }
+
+    /** Returns the host's buffer, to read the body of a {@link Message.Extension} in place. */
+    public byte[] bytes() {
+        return bytes;
+    }
+
+    /** Returns the offset of a {@link Message.Extension}'s body in {@link #bytes}. */
+    public int bodyOffset(int index) {
+        return offsets[index] + Short.BYTES;
+    }
+
+    /** Returns the length of a {@link Message.Extension}'s body; at least 1. */
+    public int bodyLength(int index) {
+        return DatagramLayout.u16(bytes, offsets[index]);
+    }
+
+    /** Returns a copy of a {@link Message.Extension}'s body. */
+    public Bytes body(int index) {
+        return Bytes.copyOf(bytes, bodyOffset(index), bodyLength(index));
+    }
+
+    /** Returns a message as an object. */
     public Message message(int index) {
-        return messages.get(index);
+        Message message = decoded[Objects.checkIndex(index, size)];
+        if (message == null) {
+            message = copy(index);
+            decoded[index] = message;
+            hasDecoded = true;
+        }
+        return message;
     }
 
-    private @Nullable Message next(int kind) {
-        return switch (kind) {
-            case DatagramLayout.DIGEST -> in.need(4) ? new Message.Digest(in.i32()) : null;
-            case DatagramLayout.SAME -> in.need(4) ? new Message.Same(in.i32()) : null;
-            case DatagramLayout.DIFFERS -> in.need(4) ? new Message.Differs(in.i32()) : null;
-            case DatagramLayout.PUSH -> push(false);
-            case DatagramLayout.PUSH | DatagramLayout.TRACED -> push(true);
-            case DatagramLayout.OFFER -> in.need(24) ? new Message.Offer(in.u64(), in.u64(), in.u64()) : null;
-            case DatagramLayout.WANT -> want();
-            case DatagramLayout.FRAGMENT -> fragment(false);
-            case DatagramLayout.FRAGMENT | DatagramLayout.TRACED -> fragment(true);
-            case DatagramLayout.NODES -> nodes();
-            case DatagramLayout.LEAVES -> leaves();
-            case DatagramLayout.FETCH -> fetch();
-            case DatagramLayout.CHUNK -> chunk();
-            case DatagramLayout.JOIN -> join();
-            case DatagramLayout.UPDATE -> update();
-            case DatagramLayout.KNOWN -> known();
-            case DatagramLayout.ROSTERS -> rosters();
-            case DatagramLayout.PING -> in.need(12) ? new Message.Ping(in.i32(), in.u64()) : null;
-            case DatagramLayout.ACK -> in.need(4) ? new Message.Ack(in.i32()) : null;
-            case DatagramLayout.NACK -> in.need(4) ? new Message.Nack(in.i32()) : null;
-            case DatagramLayout.PING_REQUEST ->
-                in.need(12 + Address.BYTES) ? new Message.PingRequest(in.i32(), in.u64(), in.address()) : null;
-            case DatagramLayout.EXTENSION -> extension();
-            default -> reject(Malformed.KIND);
+    private Message copy(int index) {
+        return switch (kind(index)) {
+            case DatagramLayout.DIGEST -> new Message.Digest(number(index));
+            case DatagramLayout.SAME -> new Message.Same(number(index));
+            case DatagramLayout.DIFFERS -> new Message.Differs(number(index));
+            case DatagramLayout.OFFER -> offer(index);
+            case DatagramLayout.PING -> new Message.Ping(number(index), target(index));
+            case DatagramLayout.ACK -> new Message.Ack(number(index));
+            case DatagramLayout.NACK -> new Message.Nack(number(index));
+            case DatagramLayout.EXTENSION -> new Message.Extension(body(index));
+            default -> throw new IllegalStateException("message " + index + " was not decoded");
         };
     }
 
-    private @Nullable Message push(boolean traced) {
-        if (!in.need(3)) {
-            return null;
+    /** Returns all messages as objects, in order. */
+    public List<Message> messages() {
+        Message[] all = new Message[size];
+        for (int i = 0; i < size; i++) {
+            all[i] = message(i);
         }
-        int hops = in.u8();
-        int length = in.u16();
-        if (!in.need(length)) {
-            return null;
-        }
-        Entry entry = entries.decode(bytes, in.skip(length), length);
-        if (entry == null) {
-            return reject(Malformed.ENTRY);
-        }
-        hasUpdates = true;
-        CreationContext context = traced ? context() : null;
-        return traced && context == null ? null : new Message.Push(hops, entry, context);
-    }
-
-    private @Nullable CreationContext context() {
-        return in.need(CreationContext.BYTES) ? CreationContext.read(in) : null;
-    }
-
-    private @Nullable Message want() {
-        if (!in.need(12)) {
-            return null;
-        }
-        long key = in.u64();
-        int offset = in.i32();
-        return inTotal(offset) ? new Message.Want(key, offset) : reject(Malformed.RANGE);
-    }
-
-    private @Nullable Message fragment(boolean traced) {
-        if (!in.need(26)) {
-            return null;
-        }
-        long key = in.u64();
-        long version = in.u64();
-        int total = in.i32();
-        int offset = in.i32();
-        Bytes part = part(total, offset);
-        if (part == null || part.length() == 0 || (traced && offset > 0)) {
-            return reject(Malformed.RANGE);
-        }
-        CreationContext context = traced ? context() : null;
-        return traced && context == null ? null : new Message.Fragment(key, version, total, offset, part, context);
-    }
-
-    private @Nullable Message chunk() {
-        if (!in.need(Hash.BYTES + 10)) {
-            return null;
-        }
-        Hash content = in.hash();
-        int total = in.i32();
-        int offset = in.i32();
-        Bytes part = part(total, offset);
-        return part == null || (part.length() == 0) != (total == 0)
-                ? reject(Malformed.RANGE)
-                : new Message.Chunk(content, total, offset, part);
-    }
-
-    private @Nullable Message fetch() {
-        if (!in.need(Hash.BYTES + 4)) {
-            return null;
-        }
-        Hash content = in.hash();
-        int offset = in.i32();
-        return inTotal(offset) ? new Message.Fetch(content, offset) : reject(Malformed.RANGE);
-    }
-
-    private @Nullable Message nodes() {
-        if (!in.need(9 + 8 * Children.COUNT)) {
-            return null;
-        }
-        int depth = in.u8();
-        long path = in.u64();
-        if (!isValidPath(depth, path)) {
-            return reject(Malformed.RANGE);
-        }
-        long[] prefixes = new long[Children.COUNT];
-        for (int i = 0; i < prefixes.length; i++) {
-            prefixes[i] = in.u64();
-        }
-        return new Message.Nodes(depth, path, Children.of(prefixes));
-    }
-
-    private @Nullable Message leaves() {
-        if (!in.need(10)) {
-            return null;
-        }
-        int depth = in.u8();
-        long path = in.u64();
-        int size = in.u8();
-        if (!isValidPath(depth, path) || size > LeafSummaries.MAX) {
-            return reject(Malformed.RANGE);
-        }
-        if (!in.need(8 * LeafSummaries.WIDTH * size)) {
-            return null;
-        }
-        long[] rows = new long[LeafSummaries.WIDTH * size];
-        for (int i = 0; i < rows.length; i++) {
-            rows[i] = in.u64();
-        }
-        return new Message.Leaves(depth, path, LeafSummaries.of(rows));
-    }
-
-    private @Nullable Message rosters() {
-        if (!in.need(2)) {
-            return null;
-        }
-        int response = in.u8();
-        int bits = in.u8();
-        if (response > 1 || bits > Sums.BITS_MAX) {
-            return reject(Malformed.RANGE);
-        }
-        if (!in.need(8 << bits)) {
-            return null;
-        }
-        long[] sums = new long[1 << bits];
-        for (int i = 0; i < sums.length; i++) {
-            sums[i] = in.u64();
-        }
-        return new Message.Rosters(response == 1, Sums.of(sums));
-    }
-
-    private @Nullable Message join() {
-        Claim claim = claim();
-        return claim == null
-                ? null
-                : claim.isOwn() && claim.member().status() == Status.ALIVE
-                        ? new Message.Join(claim.member())
-                        : reject(Malformed.RANGE);
-    }
-
-    private @Nullable Message update() {
-        Claim claim = claim();
-        return claim == null ? null : new Message.Update(claim.member(), claim.source());
-    }
-
-    private @Nullable Message known() {
-        Claim claim = claim();
-        return claim == null ? null : claim.isOwn() ? new Message.Known(claim.member()) : reject(Malformed.RANGE);
-    }
-
-    private @Nullable Claim claim() {
-        Claim claim = Claim.read(in);
-        hasUpdates |= claim != null;
-        return claim;
-    }
-
-    private @Nullable Message extension() {
-        if (!in.need(2)) {
-            return null;
-        }
-        int length = in.u16();
-        if (length == 0) {
-            return reject(Malformed.RANGE);
-        }
-        if (!in.need(length)) {
-            return null;
-        }
-        return new Message.Extension(in.copy(length));
-    }
-
-    private @Nullable Bytes part(int total, int offset) {
-        int length = in.u16();
-        if (!inTotal(total) || offset < 0 || offset > total - length || length > in.left()) {
-            return null;
-        }
-        hasUpdates = true;
-        return in.copy(length);
-    }
-
-    private static boolean inTotal(int value) {
-        return value >= 0 && value <= DatagramLayout.TOTAL_MAX;
-    }
-
-    private static boolean isValidPath(int depth, long path) {
-        return depth % Children.BITS == 0
-                && depth <= DatagramLayout.DEPTH_MAX
-                && (depth == 0 ? path == 0 : path << depth == 0);
-    }
-
-    private @Nullable Message reject(Malformed reason) {
-        in.reject(reason);
-        return null;
+        return List.of(all);
     }
 }

@@ -6,6 +6,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * changing the datagram. One instance is reused for all datagrams of a thread.
  */
 public final class DatagramWriter extends FieldWriter {
+    private ByteBuffer view = ByteBuffer.wrap(bytes);
     private int start;
     private int limit;
     private boolean needsRoot;
@@ -144,7 +146,7 @@ public final class DatagramWriter extends FieldWriter {
                 member(DatagramLayout.KNOWN, m.member(), m.member().id());
             case Message.Rosters m -> rosters(m.response(), m.sums());
             case Message.Ping m -> ping(m.sequence(), m.target());
-            case Message.Ack m -> numbered(DatagramLayout.ACK, m.sequence());
+            case Message.Ack m -> ack(m.sequence());
             case Message.Nack m -> numbered(DatagramLayout.NACK, m.sequence());
             case Message.PingRequest m -> pingRequest(m.sequence(), m.target(), m.address());
             case Message.Extension m -> extension(m.body());
@@ -310,13 +312,17 @@ public final class DatagramWriter extends FieldWriter {
         return true;
     }
 
-    private boolean ping(int sequence, long target) {
+    public boolean ping(int sequence, long target) {
         if (!startMessage(DatagramLayout.PING, 12)) {
             return false;
         }
         i32(sequence);
         u64(target);
         return true;
+    }
+
+    public boolean ack(int sequence) {
+        return numbered(DatagramLayout.ACK, sequence);
     }
 
     private boolean pingRequest(int sequence, long target, Address address) {
@@ -336,6 +342,24 @@ public final class DatagramWriter extends FieldWriter {
         }
         sized(body);
         return true;
+    }
+
+    /**
+     * Appends an {@link Message.Extension} message, whose body the caller must fill before it writes anything else.
+     *
+     * @return a reused view of the datagram with exactly the body remaining, or null if the message does not fit
+     */
+    @SuppressWarnings({"ByteBufferBackingArray", "ReferenceEquality"}) // the view wraps the whole, identical array
+    public @Nullable ByteBuffer extension(int length) {
+        if (!startMessage(DatagramLayout.EXTENSION, 2 + length)) {
+            return null;
+        }
+        u16(length);
+        if (view.array() != bytes) {
+            view = ByteBuffer.wrap(bytes);
+        }
+        position += length;
+        return view.limit(position).position(position - length);
     }
 
     private boolean numbered(int kind, int number) {

@@ -14,16 +14,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordReader {
     private final byte[] bytes;
+    private final int end;
     private int position;
     private boolean failed;
 
     public RecordReader(Bytes bytes) {
-        this.bytes = bytes.toArray();
+        this(bytes.toArray(), 0, bytes.length());
+    }
+
+    /** Reads a range of an array in place. It must not change meanwhile. */
+    public RecordReader(byte[] bytes, int offset, int length) {
+        this.bytes = bytes;
+        this.position = offset;
+        this.end = offset + length;
     }
 
     /** Returns whether every field was present and valid, and no bytes remain. */
     public boolean isComplete() {
-        return !failed && position == bytes.length;
+        return !failed && position == end;
     }
 
     /** Records an error unless the condition is true. */
@@ -38,52 +46,39 @@ public final class RecordReader {
     }
 
     private boolean has(int size) {
-        check(size >= 0 && bytes.length - position >= size);
+        check(size >= 0 && end - position >= size);
         return !failed;
     }
 
-    private long number(int size) {
-        if (!has(size)) {
-            return 0;
-        }
-        long value = 0;
-        for (int i = 0; i < size; i++) {
-            value = (value << 8) | (bytes[position++] & 0xFF);
-        }
-        return value;
+    /** Skips a field, and returns its offset. */
+    private int next(int size) {
+        position += size;
+        return position - size;
     }
 
     public int u8() {
-        return (int) number(1);
+        return has(1) ? bytes[next(1)] & 0xFF : 0;
     }
 
     public int u16() {
-        return (int) number(2);
+        return has(2) ? DatagramLayout.u16(bytes, next(2)) : 0;
     }
 
     public int u32() {
-        return (int) number(4);
+        return has(4) ? DatagramLayout.i32(bytes, next(4)) : 0;
     }
 
     public long u64() {
-        return number(8);
+        return has(8) ? DatagramLayout.u64(bytes, next(8)) : 0;
     }
 
     public Hash hash() {
-        if (!has(Hash.BYTES)) {
-            return Hash.ZERO;
-        }
-        position += Hash.BYTES;
-        return Hash.read(bytes, position - Hash.BYTES);
+        return has(Hash.BYTES) ? Hash.read(bytes, next(Hash.BYTES)) : Hash.ZERO;
     }
 
     /** Reads {@code length} bytes. */
     public Bytes bytes(int length) {
-        if (!has(length)) {
-            return Bytes.NONE;
-        }
-        position += length;
-        return Bytes.copyOf(bytes, position - length, length);
+        return has(length) ? Bytes.copyOf(bytes, next(length), length) : Bytes.NONE;
     }
 
     /** Reads length-prefixed bytes. More than {@code lengthMax} is an error. */

@@ -95,6 +95,19 @@ class DeliveryDelayTest {
     }
 
     @Test
+    void batchesWaitLongerInAHeavierStreamUpToALimit() {
+        LongStream.range(0, 499).forEach(_ -> deliveryDelay.sample(MILLI));
+        assertEquals(20 * MILLI, deliveryDelay.batchNanos());
+        deliveryDelay.sample(MILLI);
+        assertEquals(40 * MILLI, deliveryDelay.batchNanos());
+        LongStream.range(0, 100_000).forEach(_ -> deliveryDelay.sample(MILLI));
+        assertEquals(60 * MILLI, deliveryDelay.batchNanos());
+        pass(2 * SECOND);
+        deliveryDelay.sample(MILLI);
+        assertEquals(20 * MILLI, deliveryDelay.batchNanos());
+    }
+
+    @Test
     void aStreamStartsAtTheSixteenthUpdateAndEndsWithAPause() {
         assertFalse(deliveryDelay.streaming());
         for (int i = 0; i < 15; i++) {

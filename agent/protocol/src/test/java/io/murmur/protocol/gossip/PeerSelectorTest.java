@@ -1,6 +1,7 @@
 package io.murmur.protocol.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,14 +28,14 @@ import org.junit.jupiter.api.Test;
 class PeerSelectorTest {
     private static final int PEERS = 100;
 
-    private final PeerSelector contacts = contacts(PEERS);
+    private final PeerTable contacts = new PeerTable(256);
 
-    private static PeerSelector contacts(int peers) {
+    private static AgentContext agent(int peers) {
         Toolkit tools = Tools.plain(entry -> true);
         List<Member> all = LongStream.rangeClosed(0, peers)
                 .mapToObj(id -> new Member(id, new Address(0, id, 1), 0, Status.ALIVE, ""))
                 .toList();
-        AgentContext local = new AgentContext(
+        return new AgentContext(
                 peers,
                 new RecordingHost(),
                 tools,
@@ -43,14 +44,14 @@ class PeerSelectorTest {
                 Roster.of(all),
                 State.empty(Limits.DEFAULT),
                 new HybridClock(0, 0));
-        return new PeerSelector(local, GossipSettings.lan(), 256);
     }
 
-    private static int[] chosen(PeerSelector contacts, int peers, int rounds, int count) {
+    private static int[] chosen(@Nullable PeerTable table, int peers, int rounds, int count) {
+        AgentContext local = agent(peers);
         int[] times = new int[peers + 1];
         @Nullable Member[] into = new Member[count];
         for (int i = 0; i < rounds; i++) {
-            int found = contacts.choose(into, count);
+            int found = PeerSelector.choose(local, table, GossipSettings.lan().uniformShare(), into, count);
             assertEquals(count, found);
             for (Member member : into) {
                 assertNotNull(member);
@@ -64,7 +65,7 @@ class PeerSelectorTest {
 
     @Test
     void selectionIsUniformWithoutStatistics() {
-        int[] times = chosen(contacts, PEERS, 20_000, 3);
+        int[] times = chosen(null, PEERS, 20_000, 3);
         for (int peer = 0; peer < PEERS; peer++) {
             assertEquals(600, times[peer], 120, "peer " + peer);
         }
@@ -72,7 +73,7 @@ class PeerSelectorTest {
 
     @Test
     void selectsEveryPeerOfASmallSwarm() {
-        chosen(contacts(5), 5, 500, 5);
+        chosen(null, 5, 500, 5);
     }
 
     /** Otherwise the slowest peers would never be contacted, and the gossip graph could split. */
@@ -100,7 +101,7 @@ class PeerSelectorTest {
                 contacts.onResponse(peer, 500_000);
             }
             for (long peer = 0; peer < 10; peer++) {
-                contacts.onTimeout(peer, 500_000);
+                contacts.onTimeout(peer);
             }
         }
         int[] times = chosen(contacts, PEERS, 20_000, 3);
@@ -127,9 +128,32 @@ class PeerSelectorTest {
 
     @Test
     void aTimeoutCountsAsARoundTripOfThatLength() {
-        contacts.onResponse(1, 500_000);
-        contacts.onTimeout(2, 150_000_000);
-        assertEquals(150_000_000, contacts.roundTripNanos());
+        AgentContext local = agent(PEERS);
+        Exchanges exchanges = new Exchanges(local, false);
+        exchanges.startRound(2, 0);
+        int answered = exchanges.open(1);
+        exchanges.open(2);
+        local.now(500_000);
+        assertTrue(exchanges.close(answered, 1, local));
+        local.now(150_000_000);
+        assertEquals(1, exchanges.expire(local));
+        assertEquals(150_000_000, exchanges.roundTripNanos());
+    }
+
+    @Test
+    void anExchangeIsClosedOnceAndOnlyByItsPeer() {
+        AgentContext local = agent(PEERS);
+        Exchanges exchanges = new Exchanges(local, false);
+        exchanges.startRound(3, 0);
+        int[] numbers = {exchanges.open(0), exchanges.open(1), exchanges.open(2)};
+        for (int peer = 0; peer < 2; peer++) {
+            assertFalse(exchanges.close(numbers[peer], peer + 1, local));
+            assertTrue(exchanges.close(numbers[peer], peer, local));
+            assertFalse(exchanges.close(numbers[peer], peer, local));
+        }
+        exchanges.startRound(1, 0);
+        assertEquals(numbers[2] + 1, exchanges.open(2));
+        assertFalse(exchanges.close(numbers[2], 2, local), "a response to the previous round");
     }
 
     /** Zero is a valid id. */

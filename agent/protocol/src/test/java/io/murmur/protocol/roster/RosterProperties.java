@@ -58,6 +58,18 @@ class RosterProperties {
         assertModels(model, roster);
     }
 
+    @Property(tries = 60)
+    void addsNewMembersAtOnceAsIfOneByOne(@ForAll("members") List<Member> members, @ForAll Random random) {
+        List<Member> some = members.subList(0, Math.min(members.size(), 1 + random.nextInt(300)));
+        int known = random.nextInt(some.size() + 1);
+        List<Member> added = new ArrayList<>(some.subList(known, some.size()));
+        added.sort((a, b) -> Long.compareUnsigned(a.id(), b.id()));
+        SortedMap<Long, Member> model = new TreeMap<>(Long::compareUnsigned);
+        some.forEach(member -> model.put(member.id(), member));
+
+        assertModels(model, Roster.of(some.subList(0, known)).withNew(added));
+    }
+
     /** The search interpolates. A member can choose its id, so the first guess may be arbitrarily wrong. */
     @Property(tries = 60)
     void findsIdsThatAreNotSpreadEvenly(@ForAll Random random) {

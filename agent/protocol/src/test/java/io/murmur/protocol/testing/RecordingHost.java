@@ -5,6 +5,7 @@ import io.murmur.protocol.host.Host;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -52,7 +53,7 @@ public final class RecordingHost implements Host {
     }
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         if (lent && writer.filled()) {
             throw new AssertionError("a non-empty datagram was never sent");
         }
@@ -62,7 +63,7 @@ public final class RecordingHost implements Host {
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
+    public void send(Endpoint to, DatagramWriter datagram) {
         if (datagram != writer || !lent) {
             throw new AssertionError("not the datagram last lent");
         }
@@ -71,7 +72,7 @@ public final class RecordingHost implements Host {
         if (malformed != null) {
             throw new AssertionError("the agent sent a malformed datagram: " + malformed);
         }
-        sent.add(new Sent(to, Bytes.copyOf(buffer, 0, writer.length())));
+        sent.add(new Sent(to.address(), Bytes.copyOf(buffer, 0, writer.length())));
     }
 
     @Override

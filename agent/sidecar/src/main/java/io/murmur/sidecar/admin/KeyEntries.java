@@ -28,6 +28,10 @@ public final class KeyEntries implements Observer {
         plans.event(event);
     }
 
+    boolean hasPlans() {
+        return !plans.isEmpty();
+    }
+
     /** Returns each agent's last plan, the newest first. */
     List<Item<IssuedPlan>> plans() {
         return plans.items().sorted(BY_AGE.reversed()).toList();

@@ -81,6 +81,9 @@ public final class KeyRotation implements Feature {
 
     /** Returns the newest plan that its author was allowed to issue, or null. */
     private @Nullable KeyPlan plan() {
+        if (!entries.hasPlans()) {
+            return null;
+        }
         // An older plan must not take the place of a revoked agent's, or the keys would roll back.
         return entries.plans().stream()
                 .filter(permits::allows)
@@ -245,7 +248,9 @@ public final class KeyRotation implements Feature {
     @Override
     public void tick() {
         synchronized (keys) {
-            reportRefusal();
+            if (entries.hasPlans()) {
+                reportRefusal();
+            }
             KeyPlan plan = plan();
             String problem = plan == null ? "" : adopt(plan);
             if (problem.isEmpty()) {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.demo;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.demo.DevSwarm.SwarmDocument;
 import io.murmur.sidecar.http.Json;
@@ -68,6 +69,7 @@ public final class DevCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        LedgerJar.require();
         checkSize();
         long timeoutNanos = timeoutNanos();
         checkPorts();

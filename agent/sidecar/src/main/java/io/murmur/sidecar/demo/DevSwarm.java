@@ -128,7 +128,7 @@ final class DevSwarm implements AutoCloseable {
         return """
                 swarm: {topology: hierarchical}
                 agent: {name: %s, bind: "127.0.0.1:0", join: %s}
-                security: {envelopeMin: 3, seals: batch}
+                security: {envelopeMin: 3}
                 tree: {groupMax: %s, groupMin: 2}
                 api: {bind: "127.0.0.1:%s"}
                 ledger: {bind: "127.0.0.1:%s", founders: %s, replicas: %s}

@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.exchange.ExchangeAudit;
 import io.murmur.ledger.exchange.TradingFloor;
+import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.log.Console;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,6 +50,7 @@ final class ExchangeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        LedgerJar.require();
         if (seconds < 1 || rate < 1) {
             throw new ParameterException(spec.commandLine(), "--seconds and --rate must be at least 1.");
         }

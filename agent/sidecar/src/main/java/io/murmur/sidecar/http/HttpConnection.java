@@ -19,12 +19,13 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One client connection. Handles requests in order, until one of them starts a stream. */
@@ -35,6 +36,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     /** Preallocated, because a request may fail for lack of memory. */
     private static final ApiResponse FAILED = ApiResponse.problem(Problem.of(ProblemKind.INTERNAL, "see its log"));
+
+    private static volatile DateHeader lastDate = new DateHeader(0, "");
 
     private final ServerContext server;
     private final RequestAssembler assembler;
@@ -48,6 +51,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
      * @param keepAlive whether another request may follow
      */
     private record Exchange(boolean head, boolean http10, boolean keepAlive, Tracing tracing) {}
+
+    private record DateHeader(long second, String text) {}
 
     HttpConnection(ServerContext server, RequestAssembler assembler) {
         this.server = server;
@@ -75,11 +80,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             requireTls(context);
             Caller caller = server.access().caller(http.headers());
             ApiRequest request = ApiRequest.of(caller, http, target, tracing.creation());
-            server.threads().execute(request, () -> handle(context, request, exchange));
+            start(context, request, exchange);
         } catch (ApiException e) {
             write(context, ApiResponse.problem(e.problem()), exchange);
         } catch (RejectedExecutionException e) {
             var _ = context.close();
+        } catch (RuntimeException e) {
+            logFailure(target.path(), e);
+            write(context, FAILED, exchange);
         }
     }
 
@@ -90,26 +98,46 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
+    private void start(ChannelHandlerContext context, ApiRequest request, Exchange exchange) {
+        // the audit log blocks, so it needs a thread
+        PendingResponse pending =
+                server.access().auditLog() == null ? server.routes().start(request) : null;
+        if (pending == null) {
+            server.threads()
+                    .execute(
+                            request,
+                            () -> handle(
+                                    context,
+                                    request,
+                                    exchange,
+                                    () -> server.routes().dispatch(request)));
+        } else {
+            server.threads()
+                    .await(pending, context.executor(), () -> handle(context, request, exchange, pending.completion()));
+        }
+    }
+
     /** Runs the handler. Always writes a response, even after an error, because later requests wait for it. */
-    private void handle(ChannelHandlerContext context, ApiRequest request, Exchange exchange) {
+    private void handle(
+            ChannelHandlerContext context, ApiRequest request, Exchange exchange, Supplier<ApiResponse> handler) {
         ApiResponse[] response = {FAILED};
         try {
-            response[0] = exchange.tracing.within(() -> server.routes().dispatch(request));
+            response[0] = exchange.tracing.within(handler);
         } catch (RuntimeException | Error e) {
-            logFailure(request, e);
+            logFailure(request.path(), e);
         }
         try {
             AuditRecord.add(server.access().auditLog(), context.channel(), request, response[0]);
         } catch (RuntimeException e) {
-            logFailure(request, e);
+            logFailure(request.path(), e);
         } finally {
             context.executor().execute(() -> write(context, response[0], exchange));
         }
     }
 
-    private static void logFailure(ApiRequest request, Throwable cause) {
+    private static void logFailure(String path, Throwable cause) {
         System.getLogger(HttpConnection.class.getName())
-                .log(System.Logger.Level.ERROR, "a request failed: " + request.path(), cause);
+                .log(System.Logger.Level.ERROR, "a request failed: " + path, cause);
     }
 
     private void write(ChannelHandlerContext context, ApiResponse response, Exchange exchange) {
@@ -144,10 +172,19 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         });
     }
 
+    private static String date() {
+        long second = System.currentTimeMillis() / 1_000;
+        DateHeader date = lastDate;
+        if (date.second != second) {
+            date = new DateHeader(
+                    second, DATE.format(Instant.ofEpochSecond(second).atZone(ZoneOffset.UTC)));
+            lastDate = date;
+        }
+        return date.text;
+    }
+
     private static void setHeaders(HttpResponse message, ApiResponse response) {
-        message.headers()
-                .set(HttpHeaderNames.DATE, DATE.format(ZonedDateTime.now(ZoneOffset.UTC)))
-                .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        message.headers().set(HttpHeaderNames.DATE, date()).set(HttpHeaderNames.CACHE_CONTROL, "no-store");
         if (!response.type.isEmpty()) {
             message.headers().set(HttpHeaderNames.CONTENT_TYPE, response.type);
         }

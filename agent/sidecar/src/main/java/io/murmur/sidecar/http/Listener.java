@@ -1,7 +1,9 @@
 package io.murmur.sidecar.http;
 
 import io.murmur.config.HostPort;
+import io.murmur.config.Sockets;
 import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.transport.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -9,17 +11,14 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -71,8 +70,7 @@ final class Listener implements AutoCloseable {
             ServerContext server,
             Duration idleTimeout)
             throws InterruptedException {
-        loop = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("murmur-api", true), NioIoHandler.newFactory());
+        loop = EventLoops.of(Sockets.NIO, 1, "murmur-api");
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loop)
                 .channel(kind)

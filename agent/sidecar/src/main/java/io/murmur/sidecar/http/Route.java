@@ -42,6 +42,16 @@ public record Route(
         ApiResponse handle(ApiRequest request) throws ApiException;
     }
 
+    /** A handler whose usual requests need no thread, which halves their thread switches. */
+    public interface AsyncHandler extends Handler {
+        /**
+         * Starts a request on the connection's event loop, and must not block. If it returns null or throws, it must
+         * have had no effect, and the request goes to {@link #handle}.
+         */
+        @Nullable
+        PendingResponse start(ApiRequest request) throws ApiException;
+    }
+
     /**
      * A successful response.
      *

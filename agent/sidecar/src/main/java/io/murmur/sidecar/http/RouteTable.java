@@ -2,12 +2,19 @@ package io.murmur.sidecar.http;
 
 import io.murmur.sidecar.access.AccessRole;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches requests to routes. Also provides the allowed methods of a path and its route name for telemetry. */
 final class RouteTable {
     private final List<Route> routes;
+
+    /** The routes of each {@link #resource}, longest template first. */
+    private final Map<String, List<Route>> byResource;
+
     private final boolean page;
 
     /** @param routes unique by method and path */
@@ -18,6 +25,9 @@ final class RouteTable {
     /** @param page whether to serve the swarm's web page as well */
     RouteTable(List<Route> routes, boolean page) {
         this.routes = List.copyOf(routes);
+        this.byResource = routes.stream()
+                .sorted(Comparator.comparingInt(route -> -route.path().length()))
+                .collect(Collectors.groupingBy(route -> resource(route.path())));
         this.page = page;
     }
 
@@ -37,6 +47,23 @@ final class RouteTable {
             return route(request);
         } catch (ApiException e) {
             return ApiResponse.problem(e.problem());
+        }
+    }
+
+    /** Starts a request without a thread, or returns null if it needs {@link #dispatch}. Does not block. */
+    @Nullable
+    PendingResponse start(ApiRequest request) {
+        try {
+            for (Route route : matching(request.path())) {
+                if (route.method().equals(request.method()) && route.handler() instanceof Route.AsyncHandler handler) {
+                    request.requireRole(route.role());
+                    request.rejectUnknownParameters(route.parameters());
+                    return handler.start(request.withRoute(route));
+                }
+            }
+            return null;
+        } catch (ApiException reportedByDispatch) {
+            return null;
         }
     }
 
@@ -79,10 +106,23 @@ final class RouteTable {
 
     /** Returns the routes for a path. If several templates match, the longest wins. */
     private List<Route> matching(String path) {
-        List<Route> found = routes.stream().filter(route -> route.matches(path)).toList();
-        int longest =
-                found.stream().mapToInt(route -> route.path().length()).max().orElse(0);
-        return found.stream().filter(route -> route.path().length() == longest).toList();
+        List<Route> found = new ArrayList<>();
+        for (Route route : byResource.getOrDefault(resource(path), List.of())) {
+            if (!found.isEmpty()
+                    && route.path().length() < found.getFirst().path().length()) {
+                break;
+            }
+            if (route.matches(path)) {
+                found.add(route);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the first two segments of a path, such as {@code /v1/entries}. In a template they have no parameter. */
+    private static String resource(String path) {
+        int end = path.indexOf('/', path.indexOf('/', 1) + 1);
+        return end < 0 ? path : path.substring(0, end);
     }
 
     private static String methods(List<Route> routes) {

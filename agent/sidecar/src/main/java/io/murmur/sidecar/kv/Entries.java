@@ -21,7 +21,9 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.http.PendingResponse;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
@@ -42,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, writes and proves entries. Calls may block, so run them on a virtual thread. */
@@ -90,17 +93,38 @@ public final class Entries {
 
     public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
             throws ApiException {
-        keyHash(key, scope);
+        return awaitEntry(startPut(key, value, scope, lifetime, condition, creation));
+    }
+
+    /** Starts a write. Blocks only if the value {@link #isLarge}. */
+    CompletableFuture<Outcome> startPut(
+            byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
+            throws ApiException {
+        requireKeySize(key);
         requireAdmitted(node);
-        if (value.length > limits.valueBytesMax()) {
-            return awaitEntry(node.putLarge(key, value, scope, lifetime, condition, creation));
+        if (isLarge(value)) {
+            return node.putLarge(key, value, scope, lifetime, condition, creation);
         }
-        EntryDraft.Value inline = new EntryDraft.Value(Bytes.of(value));
-        return awaitEntry(
-                lifetime.expires()
-                        ? node.writes()
-                                .write(new EntryDraft(Bytes.of(key), inline, scope, lifetime), condition, creation)
-                        : node.writes().put(key, value, scope, condition, creation));
+        if (!lifetime.expires()) {
+            return node.writes().put(key, value, scope, condition, creation);
+        }
+        EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Value(Bytes.of(value)), scope, lifetime);
+        return node.writes().write(draft, condition, creation);
+    }
+
+    boolean isLarge(byte[] value) {
+        return value.length > limits.valueBytesMax();
+    }
+
+    /** Responds to a write once it has finished, with the problems of {@link #awaitEntry} but without blocking. */
+    PendingResponse respond(CompletableFuture<Outcome> writing, Function<Entry, ApiResponse> response) {
+        return new PendingResponse(writing, TIMEOUT_SECONDS, () -> {
+            try {
+                return response.apply(written(await(writing, 0)));
+            } catch (ApiException e) {
+                return ApiResponse.problem(e.problem());
+            }
+        });
     }
 
     /** Returns the value of an entry. A large value may have to be fetched from another agent. */
@@ -255,14 +279,22 @@ public final class Entries {
     }
 
     private Hash keyHash(byte[] key, Scope scope) throws ApiException {
-        if (key.length == 0 || key.length > limits.keyBytesMax()) {
-            throw new ApiException(problemFor(WriteRejection.KEY_SIZE));
-        }
+        requireKeySize(key);
         return scope.position(key, new Hasher());
     }
 
-    private Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
-        return switch (await(writing)) {
+    private void requireKeySize(byte[] key) throws ApiException {
+        if (key.length == 0 || key.length > limits.keyBytesMax()) {
+            throw new ApiException(problemFor(WriteRejection.KEY_SIZE));
+        }
+    }
+
+    Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
+        return written(await(writing));
+    }
+
+    private Entry written(Outcome outcome) throws ApiException {
+        return switch (outcome) {
             case Outcome.Written(Entry entry) -> entry;
             case Outcome.Rejected(WriteRejection reason) -> throw new ApiException(problemFor(reason));
         };

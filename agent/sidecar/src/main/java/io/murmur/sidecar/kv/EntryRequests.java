@@ -1,14 +1,19 @@
 package io.murmur.sidecar.kv;
 
+import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.PendingResponse;
 import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Handles reads, writes and deletes of a single key, including conditional ones. */
 record EntryRequests(Entries entries, RequestKeys keys) {
@@ -23,18 +28,41 @@ record EntryRequests(Entries entries, RequestKeys keys) {
         return response.withHeader("ETag", Preconditions.tag(entry));
     }
 
-    ApiResponse put(ApiRequest request) throws ApiException {
-        Replication replication = Replication.of(request);
-        Entry written = entries.put(
+    /** Returns the handler of writes. One that waits only for the local agent needs no thread. */
+    Route.AsyncHandler put() {
+        return new Route.AsyncHandler() {
+            @Override
+            public ApiResponse handle(ApiRequest request) throws ApiException {
+                Replication replication = Replication.of(request);
+                Entry written = entries.awaitEntry(startPut(request));
+                return awaitCopies(written, replication, response(written));
+            }
+
+            @Override
+            public @Nullable PendingResponse start(ApiRequest request) throws ApiException {
+                boolean blocks = Replication.of(request).copies > 1
+                        || request.text(Parameter.WRITERS) != null
+                        || entries.isLarge(request.body());
+                return blocks
+                        ? null
+                        : entries.respond(
+                                startPut(request), written -> response(written).wrote(written));
+            }
+        };
+    }
+
+    private CompletableFuture<Outcome> startPut(ApiRequest request) throws ApiException {
+        return entries.startPut(
                 keys.forWrite(request),
                 request.body(),
                 request.scope(),
                 Lifetimes.of(request),
-                Preconditions.of(request),
+                Preconditions.of(request).asCondition(),
                 request.creation());
-        ApiResponse response =
-                ApiResponse.json(200, entries.document(written)).withHeader("ETag", Preconditions.tag(written));
-        return awaitCopies(written, replication, response);
+    }
+
+    private ApiResponse response(Entry written) {
+        return ApiResponse.json(200, entries.document(written)).withHeader("ETag", Preconditions.tag(written));
     }
 
     ApiResponse delete(ApiRequest request) throws ApiException {

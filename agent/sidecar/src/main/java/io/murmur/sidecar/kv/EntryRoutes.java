@@ -63,7 +63,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
                         .responds(200, "application/octet-stream", null)
                         .responds(304, "", null)
                         .problems(KEY_SIZE, NOT_FOUND, PRECONDITION, ELSEWHERE, NOT_RUNNING),
-                Route.put("/v1/entries/{key}", keyed::put)
+                Route.put("/v1/entries/{key}", keyed.put())
                         .summary("Writes the body as the value of a key.")
                         .binaryRequestBody()
                         .parameters(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)

@@ -78,6 +78,11 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
         return Problem.of(ProblemKind.PRECONDITION, "this agent holds " + found);
     }
 
+    /** Returns {@link Condition#NONE}, which needs no lookup, if the request has no conditions. */
+    Condition asCondition() {
+        return match == null && noneMatch == null ? Condition.NONE : this;
+    }
+
     @Override
     public boolean holds(@Nullable Entry held) {
         return matches(held) && (noneMatch == null || !noneMatch.include(held, true));

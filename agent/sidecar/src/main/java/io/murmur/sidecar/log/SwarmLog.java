@@ -7,6 +7,7 @@ import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
+import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import java.lang.System.Logger;
@@ -55,11 +56,11 @@ public final class SwarmLog implements Observer, AutoCloseable {
         this.executor = executor;
     }
 
-    /** Starts checking every second whether the agent is cut off. */
-    public void start(Node started) {
+    /** Returns the feature that checks whether the started agent is cut off. */
+    public Feature start(Node started) {
         node = started;
         CutOffWatch watch = new CutOffWatch();
-        var _ = executor.scheduleAtFixedRate(() -> watch.tick(started.view()), 1, 1, TimeUnit.SECONDS);
+        return Feature.every(1, () -> watch.tick(started.view()));
     }
 
     @Override

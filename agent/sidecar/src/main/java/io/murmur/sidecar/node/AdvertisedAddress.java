@@ -44,7 +44,7 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
         }
         boolean ipv4Only = bound.getAddress() instanceof Inet4Address;
         for (Address seed : seeds) {
-            Optional<InetAddress> from = sourceAddress(seed, links, ipv4Only);
+            Optional<InetAddress> from = sourceAddress(seed, links.routing(), ipv4Only);
             if (from.isPresent()) {
                 return chosen(from.get(), bound, "the source address of the route to seed " + Addresses.text(seed));
             }
@@ -81,8 +81,8 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
      * Returns the source address of the route to a seed. Empty for a loopback seed, since other machines cannot reach
      * loopback.
      */
-    private static Optional<InetAddress> sourceAddress(Address seed, Links links, boolean ipv4Only) {
-        return best(links.routing().sourceAddress(Addresses.socket(seed)).stream(), ipv4Only);
+    private static Optional<InetAddress> sourceAddress(Address seed, Links.Routing routing, boolean ipv4Only) {
+        return best(routing.sourceAddress(Addresses.socket(seed)).stream(), ipv4Only);
     }
 
     /** Returns the first routable IPv4 address, or else the first IPv6 one unless {@code ipv4Only} is set. */
@@ -108,13 +108,13 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
     }
 
     /** Raises a trouble if no route to a seed starts at the advertised address, and clears it otherwise. */
-    void check(List<Address> seeds, Links links, Troubles troubles) {
+    void check(List<Address> seeds, Links.Routing routing, Troubles troubles) {
         if (!chosen) {
             return;
         }
         boolean ipv4Only = Addresses.socket(address).getAddress() instanceof Inet4Address;
         List<InetAddress> sources = seeds.stream()
-                .flatMap(seed -> sourceAddress(seed, links, ipv4Only).stream())
+                .flatMap(seed -> sourceAddress(seed, routing, ipv4Only).stream())
                 .toList();
         InetAddress advertised = Addresses.socket(address).getAddress();
         if (sources.isEmpty() || sources.contains(advertised)) {

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
-import io.murmur.config.Config.Seals;
 import io.murmur.config.Config.Signatures;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.Identity;
@@ -37,6 +36,9 @@ import java.util.List;
 record AgentStart(Config config, Store store, NettyHost host, Extension.Factory extension) {
     private static final Logger LOG = System.getLogger(AgentStart.class.getName());
 
+    /** The cache must hold what the {@link SealWorker} verifies in advance. */
+    private static final int SIGNATURES_MIN = 1_024;
+
     /** Limits that admit anything an agent can have saved. */
     private static final Limits UNLIMITED =
             new Limits(Limits.KEY_BYTES_CEILING, Limits.VALUE_BYTES_CEILING, Limits.ENTRIES_CEILING, Long.MAX_VALUE);
@@ -54,8 +56,8 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         Limits limits = config.settings().limits();
         boolean signed = config.security().signatures() == Signatures.ED25519;
         Signer signer = signed ? signer() : content -> new byte[0];
-        Verifier verifier =
-                signed ? new SealVerifier(hasher, heap.seals(config.caches().verified())) : entry -> true;
+        int signatures = Math.max(SIGNATURES_MIN, heap.seals(config.caches().verified()));
+        Verifier verifier = signed ? new SealVerifier(hasher, signatures) : entry -> true;
         RecentEntries entries =
                 new RecentEntries(hasher, limits, config.caches().decoded());
         Toolkit tools = new Toolkit(hasher, entries, Transitions.COMPUTED, verifier);
@@ -76,7 +78,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     }
 
     private Signer signer() {
-        return config.security().seals() == Seals.BATCH ? new BatchSigner(store.owner()) : store.owner();
+        return config.security().sharesSeals() ? new BatchSigner(store.owner()) : store.owner();
     }
 
     /**

@@ -7,9 +7,10 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.transport.Links;
 import java.lang.System.Logger;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the agent's state and resolves its seeds, off the event loop. Each job has its own virtual thread, so that a
@@ -21,6 +22,8 @@ final class BackgroundTasks implements Observer {
     /** The interval between sweeps of unreferenced large values. */
     private static final long SWEEP_NANOS = 30_000_000_000L;
 
+    private static final long REWRITE_CHECK_NANOS_MAX = 60_000_000_000L;
+
     /** How long a save waits for a stalled event loop. */
     private static final long FLUSH_MILLIS = 100;
 
@@ -28,49 +31,88 @@ final class BackgroundTasks implements Observer {
     private final ScheduledExecutorService saver = thread("murmur-saving");
     private final ScheduledExecutorService resolver = thread("murmur-seeds");
 
+    private volatile @Nullable SaveSchedule saves;
+    private volatile @Nullable Node node;
+
+    /** The last published view. Confined to the event loop. */
+    private @Nullable View seen;
+
     BackgroundTasks(Store store) {
         this.store = store;
     }
 
     private static ScheduledExecutorService thread(String name) {
-        return Executors.newSingleThreadScheduledExecutor(
-                Thread.ofVirtual().name(name).factory());
+        ScheduledThreadPoolExecutor executor =
+                new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name(name).factory());
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return executor;
     }
 
     void start(Node node, Seeds seeds, AdvertisedAddress advertised, Config config) {
-        if (!config.store().dataDir().isEmpty()) {
-            every(saver, config.store().interval().nanos(), () -> save(node));
+        Config.Store settings = config.store();
+        if (!settings.dataDir().isEmpty()) {
+            saves = new SaveSchedule(store, saver, settings.interval().nanos(), guarded(() -> save(node)));
+            this.node = node;
+            store.onChange(this::saveSoon);
+            saveSoon();
+            // a save also rewrites a file that has become too old
+            every(saver, Math.min(REWRITE_CHECK_NANOS_MAX, settings.eraseAfter().nanos() / 16), this::saveSoon);
         }
         every(saver, SWEEP_NANOS, node::sweep);
         every(resolver, config.membership().healInterval().nanos(), () -> {
             if (seeds.configured()) {
                 SeedList now = seeds.resolve();
                 node.seeds(now);
-                advertised.check(now.addresses(), Links.now(), node.troubles());
+                advertised.check(now.addresses(), Links::route, node.troubles());
             }
         });
+    }
+
+    /** Saves the agent's state within {@code store.interval}. Thread-safe. */
+    void saveSoon() {
+        SaveSchedule schedule = saves;
+        if (schedule != null) {
+            schedule.onChange();
+        }
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // an unchanged view keeps its identity
+    public void viewPublished() {
+        Node started = node;
+        if (started == null || started.view() == seen) {
+            return;
+        }
+        View before = seen;
+        seen = started.view();
+        if (before == null || !seen.savesTheSameAs(before)) {
+            saveSoon();
+        }
     }
 
     /** A save includes every acknowledged addition to a counter, as it does every plain write. */
     private void save(Node node) {
         if (node.view().parts().count(ValueKind.COUNTER) > 0) {
-            var _ = node.flushCounters()
+            node.flushCounters()
                     .orTimeout(FLUSH_MILLIS, TimeUnit.MILLISECONDS)
-                    .whenComplete((_, _) -> store.save());
-        } else {
-            store.save();
+                    .exceptionally(_ -> false)
+                    .join();
         }
+        store.save();
     }
 
     private static void every(ScheduledExecutorService thread, long nanos, Runnable task) {
-        Runnable guarded = () -> {
+        var _ = thread.scheduleWithFixedDelay(guarded(task), nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private static Runnable guarded(Runnable task) {
+        return () -> {
             try {
                 task.run();
             } catch (RuntimeException e) {
                 LOG.log(Logger.Level.ERROR, "a background task failed and will be retried", e);
             }
         };
-        var _ = thread.scheduleWithFixedDelay(guarded, nanos, nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Runs a task once on the resolver thread, after any resolution in progress. */

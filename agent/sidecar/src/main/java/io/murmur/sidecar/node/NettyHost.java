@@ -17,6 +17,7 @@ import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
@@ -39,6 +40,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +71,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final TreeViewCache treeCache = new TreeViewCache();
     private final DecisionBoard decisions = new DecisionBoard();
     private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
-    private final DeferredWork deferred = new DeferredWork(clock);
+    private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
+    private final SealWorker seals = new SealWorker();
+    private @Nullable Toolkit tools;
     private boolean draining;
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
@@ -127,12 +131,12 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         Roster roster = Roster.of(List.of(identity.member()));
         Agent running = new Agent(identity, config.settings(), this, tools, roster, state, home, extension);
         agent = running;
+        this.tools = tools;
         timers.clear();
         deferred.clear();
         channel.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), dead);
-        time.start(loop, this::settle);
         settle();
     }
 
@@ -214,9 +218,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     void stop() {
         agent = null;
         deferred.clear();
+        seals.stop();
         writes.abandon();
         timers.stop();
-        time.stop();
     }
 
     /** Closes the socket. Blocks, so it must not run on the event loop. */
@@ -248,13 +252,24 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         } else {
             byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
             long arrived = clock.getAsLong();
-            deferred.add(() -> guarded(() -> {
-                long now = time.now(running);
-                // exclude the queueing delay, because the agent measures clock skew from this timestamp
-                long sent = sentMillis > 0 ? sentMillis + (now - arrived) / NANOS_PER_MILLI : sentMillis;
-                running.receive(now, sender, sent, bytes, 0, length);
-            }));
+            deferred.add(
+                    bytes,
+                    () -> guarded(() -> {
+                        long now = time.now(running);
+                        // exclude the queueing delay, because the agent measures clock skew from this timestamp
+                        long sent = sentMillis > 0 ? sentMillis + (now - arrived) / NANOS_PER_MILLI : sentMillis;
+                        running.receive(now, sender, sent, bytes, 0, length);
+                    }));
         }
+    }
+
+    /** Verifies the seals in a window of deferred datagrams, and resumes the work if it had to wait for that. */
+    private CompletableFuture<?> verifySeals(List<byte[]> datagrams) {
+        CompletableFuture<Void> verified = seals.verify(datagrams, running().state(), Objects.requireNonNull(tools));
+        if (!verified.isDone()) {
+            var _ = verified.whenCompleteAsync((_, _) -> drained(), loop);
+        }
+        return verified;
     }
 
     /** Runs deferred work for one time slice, then yields so that the event loop can read probes. */
@@ -364,14 +379,14 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     // --- outputs ---------------------------------------------------------------------------------------------------
 
     @Override
-    public DatagramWriter lend(Address to) {
+    public DatagramWriter lend(Endpoint to) {
         writer.lend(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
         return writer;
     }
 
     @Override
-    public void send(Address to, DatagramWriter datagram) {
-        channel.send(to, datagram.bytes(), datagram.offset(), datagram.length());
+    public void send(Endpoint to, DatagramWriter datagram) {
+        channel.send(to.address(), datagram.bytes(), datagram.offset(), datagram.length());
     }
 
     private boolean transmit(InetSocketAddress to, byte[] bytes, int offset, int length) {

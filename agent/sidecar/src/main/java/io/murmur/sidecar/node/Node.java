@@ -62,6 +62,8 @@ public final class Node implements AutoCloseable {
     private final CompletableFuture<Void> left;
     private volatile Member self;
     private volatile boolean stopped;
+    /** Confined to the resolver's thread. */
+    private @Nullable SeedList appliedSeeds;
 
     private Node(
             Config config,
@@ -148,6 +150,7 @@ public final class Node implements AutoCloseable {
         Member next = self.with(Member.following(restored.incarnation()), Status.ALIVE);
         store.saveIncarnation(next.incarnation());
         SeedList first = seeds.resolve();
+        appliedSeeds = first;
         onLoop(
                 () -> {
                     if (!stopped) {
@@ -325,10 +328,13 @@ public final class Node implements AutoCloseable {
         return result;
     }
 
-    /** Updates the agent's seed addresses. */
+    /** Updates the agent's seed addresses. Runs on the resolver's thread. */
     void seeds(SeedList seeds) {
-        // failure is ignored: a stopped agent needs no seeds
-        onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
+        if (!seeds.equals(appliedSeeds)) {
+            appliedSeeds = seeds;
+            // failure is ignored: a stopped agent needs no seeds
+            onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
+        }
     }
 
     /** Reports a refusal to the agent's observers, as its kernel does. */
@@ -392,7 +398,9 @@ public final class Node implements AutoCloseable {
 
     /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */
     public <T extends @Nullable Object> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
-        return execute(command::apply);
+        CompletableFuture<T> result = execute(command::apply);
+        var _ = result.thenRun(tasks::saveSoon); // an addition to a counter may not change the view
+        return result;
     }
 
     /** Runs a command on the event loop. */
@@ -410,7 +418,10 @@ public final class Node implements AutoCloseable {
         }
         CompletableFuture<T> outcome = new CompletableFuture<>();
         onLoop(() -> host.write(command::apply, outcome), outcome);
-        return outcome.thenCompose(durability::acknowledge);
+        return outcome.thenCompose(applied -> {
+            tasks.saveSoon(); // an addition to a counter may not change the view
+            return durability.acknowledge(applied);
+        });
     }
 
     /** Writes the additions to counters that are only in memory. Completes as {@code store.sync} demands. */

@@ -2,13 +2,9 @@ package io.murmur.sidecar.node;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sidecar.transport.WallClock;
-import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Timestamps the agent's inputs, first notifying it if the machine was suspended or the wall clock was stepped.
@@ -17,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Timekeeper {
     private static final Logger LOG = System.getLogger(Timekeeper.class.getName());
 
+    /** Only the uptime reveals a suspend that the wall clock has missed, and it is too costly to read for each input. */
     private static final long CHECK_NANOS = 1_000_000_000L;
     /** Smaller wall-clock corrections are common, and are not logged. */
     private static final long LOGGED_NANOS_MIN = 500_000_000L;
@@ -24,7 +21,7 @@ final class Timekeeper {
     private final WallClock clock;
     private final Runnable onResume;
     private WallClock.Offsets reported;
-    private @Nullable Future<?> checks;
+    private long checkedNanos;
 
     /** Calls {@code onResume} after a suspend, because timers that were paused may be overdue. */
     Timekeeper(WallClock clock, Runnable onResume) {
@@ -33,27 +30,13 @@ final class Timekeeper {
         this.reported = clock.offsets();
     }
 
-    /** Starts comparing the clocks every second, even without input. */
-    void start(EventLoop loop, Runnable afterCheck) {
-        checks = loop.scheduleWithFixedDelay(
-                () -> {
-                    clock.resync();
-                    afterCheck.run();
-                },
-                CHECK_NANOS,
-                CHECK_NANOS,
-                TimeUnit.NANOSECONDS);
-    }
-
-    void stop() {
-        if (checks != null) {
-            checks.cancel(false);
-        }
-    }
-
     /** Returns the time for an input, after reporting any clock change to the agent. */
     long now(Agent agent) {
         long now = clock.getAsLong();
+        if (now - checkedNanos >= CHECK_NANOS) {
+            now = clock.resync();
+            checkedNanos = now;
+        }
         WallClock.Offsets current = clock.offsets();
         if (!current.equals(reported)) {
             long slept = current.sleptNanos() - reported.sleptNanos();

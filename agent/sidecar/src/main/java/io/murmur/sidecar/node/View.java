@@ -84,6 +84,18 @@ public record View(
         return new SavedState(state, home, roster, contacts(), keepsPeers, dead, lastVersion);
     }
 
+    /** Returns true only if both views have the same {@link #savedState}. Heartbeats alone do not change that. */
+    @SuppressWarnings("ReferenceEquality") // equals would hash the states
+    boolean savesTheSameAs(View other) {
+        return state == other.state
+                && home == other.home
+                && roster == other.roster
+                && lifecycle == other.lifecycle
+                && lastVersion == other.lastVersion
+                && dead.equals(other.dead)
+                && contacts().equals(other.contacts());
+    }
+
     /** Returns the first nodes of the highest units, through which the groups find each other after all restart. */
     private List<Address> contacts() {
         return tree == null

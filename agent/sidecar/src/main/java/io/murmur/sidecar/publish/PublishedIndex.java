@@ -76,6 +76,10 @@ public final class PublishedIndex<V> implements Observer {
                 : "";
     }
 
+    public boolean isEmpty() {
+        return items.isEmpty();
+    }
+
     /** Returns all entries, in no particular order. */
     public Stream<Item<V>> items() {
         return items.values().stream();

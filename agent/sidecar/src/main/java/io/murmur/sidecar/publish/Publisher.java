@@ -5,12 +5,14 @@ import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.security.LruMap;
 import io.murmur.sidecar.write.Condition;
 import io.murmur.sidecar.write.Creation;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Publisher {
     private static final Desired ABSENT = new Desired(null, Lifetime.FOREVER);
+    private static final int POSITIONS_MAX = 1_024;
 
     private final Node node;
     private final Scope scope;
     private final Map<String, Slot> slots = new HashMap<>();
+    /** Every tick looks up the same few names. */
+    private final Map<String, Hash> positions = new LruMap<>(POSITIONS_MAX);
 
     /** @param value null if the entry should not exist */
     private record Desired(@Nullable Bytes value, Lifetime lifetime) {}
@@ -111,8 +116,8 @@ public final class Publisher {
     }
 
     /** Returns this agent's entry with a name, or null if it is absent or has expired. */
-    public @Nullable Entry current(String name) {
-        return node.view().find(scope, scope.position(key(name), new Hasher()));
+    public synchronized @Nullable Entry current(String name) {
+        return node.view().find(scope, positions.computeIfAbsent(name, _ -> scope.position(key(name), new Hasher())));
     }
 
     private CompletableFuture<@Nullable Outcome> update(String name, Desired desired, boolean force) {

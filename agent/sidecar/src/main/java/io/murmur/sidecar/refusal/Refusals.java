@@ -74,6 +74,9 @@ public final class Refusals implements Observer {
 
     /** Writes the log lines that are due, and updates the trouble. Called off the event loop, because logging blocks. */
     public void tick(Roster roster) {
+        if (!hasRefused()) {
+            return;
+        }
         dueLines(roster).forEach(line -> LOG.log(Logger.Level.WARNING, line));
         Map<Long, Fault> current = currentFaults();
         faulty = current.keySet().stream().map(id -> faulty(id, roster)).toList();
@@ -86,6 +89,10 @@ public final class Refusals implements Observer {
                         + Reasons.of(fault.getValue().reason()))
                 .collect(Collectors.joining("; "));
         troubles.raise(Trouble.MEMBER, proofs + ": stop the sender, and revoke its passport");
+    }
+
+    private synchronized boolean hasRefused() {
+        return !counts.isEmpty();
     }
 
     private synchronized List<String> dueLines(Roster roster) {

@@ -52,8 +52,9 @@ public final class Sidecar implements AutoCloseable {
     private final Features.Handles handles;
     private final Servers servers;
     private final Resources resources;
+    /** A platform thread, because each wake-up of a virtual one also wakes its scheduler's threads. */
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("murmur-watch").factory());
+            Thread.ofPlatform().daemon().name("murmur-watch").factory());
 
     private Sidecar(Node node, Features features, Features.Handles handles, Servers servers, Resources resources) {
         this.node = node;

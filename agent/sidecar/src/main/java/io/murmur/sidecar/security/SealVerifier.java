@@ -1,77 +1,95 @@
 package io.murmur.sidecar.security;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.protocol.host.Verifier;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
-import io.murmur.protocol.wire.Bytes;
-import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the seals of {@link OwnerKey}. Valid seals are cached by content hash, so each is verified once. A different
- * seal for the same content is verified again.
+ * Verifies the seals of {@link OwnerKey}. Signatures and the nodes of {@linkplain SharedSeal shared seals} have
+ * direct-mapped caches, so a batch costs one verification, and one hash for each entry. Not thread-safe.
  */
 public final class SealVerifier implements Verifier {
+    private static final int NODES = 256;
+
     private final Hasher hasher;
-    private final Cache<Hash, byte[]> verified;
-    private final byte[] message = new byte[Hash.BYTES];
+    private final @Nullable SignedHash[] signatures;
+    private final @Nullable Node[] nodes = new Node[NODES];
     private final PublicKeys keys = new PublicKeys();
+
+    private record Node(Hash left, Hash right, Hash hash) {}
 
     /**
      * Creates a verifier with an empty cache.
      *
      * @param hasher the hasher of the calling event loop
-     * @param verifiedMax the capacity of the cache
+     * @param verifiedMax the capacity of the cache; at least 1
      */
     public SealVerifier(Hasher hasher, int verifiedMax) {
         this.hasher = hasher;
-        this.verified = Caffeine.newBuilder()
-                .maximumSize(verifiedMax)
-                .executor(Runnable::run)
-                .build();
+        this.signatures = new SignedHash[verifiedMax];
     }
 
     @Override
     public boolean genuine(Entry entry) {
-        int length = entry.sealLength();
-        boolean shared = SharedSeal.isSharedLength(length);
-        if (length != OwnerKey.SEAL_BYTES && !shared) {
+        if (!isSealed(entry)) {
             return false;
         }
         byte[] seal = entry.seal();
-        byte[] cached = verified.getIfPresent(entry.contentHash());
-        if (cached != null && Arrays.equals(cached, seal)) {
-            return true;
+        Hash covered = covered(entry, seal);
+        SignedHash signature = signatures[slot(seal)];
+        if (signature == null || !signature.starts(seal) || !signature.hash().equals(covered)) {
+            signature = cache(covered, seal);
         }
-        Hash identity = OwnerKey.identityOf(seal, 0, hasher);
         // a 64-bit id is short enough to collide on purpose, so owned keys list more bits of their writers' identities
-        if (identity.prefix() != entry.owner() || !OwnedName.admits(entry.keyBytes(), identity)) {
-            return false;
-        }
-        if (shared) {
-            return isSigned(
-                    SharedSeal.root(entry.contentHash(), seal, hasher), Arrays.copyOf(seal, OwnerKey.SEAL_BYTES));
-        }
-        return isSigned(entry.contentHash(), seal);
+        return signature.signer().prefix() == entry.owner()
+                && OwnedName.admits(entry.keyBytes(), signature.signer())
+                && signature.isValid();
     }
 
     /**
-     * Returns whether the public key at the start of a seal has signed a hash. A shared signature is verified only
-     * once.
+     * Returns an entry's signature, for another thread to verify before {@link #genuine} needs the result. Returns null
+     * if the entry has none, or if it is already in the cache.
      */
-    private boolean isSigned(Hash hash, byte[] seal) {
-        byte[] cached = verified.getIfPresent(hash);
-        if (cached != null && Arrays.equals(cached, seal)) {
-            return true;
+    public @Nullable SignedHash expect(Entry entry) {
+        if (!isSealed(entry)) {
+            return null;
         }
-        hash.write(message, 0);
-        if (!keys.verify(Bytes.copyOf(seal, 0, OwnerKey.PUBLIC_BYTES), seal, OwnerKey.PUBLIC_BYTES, message)) {
-            return false;
+        byte[] seal = entry.seal();
+        SignedHash cached = signatures[slot(seal)];
+        return cached != null && cached.starts(seal) ? null : cache(covered(entry, seal), seal);
+    }
+
+    private static boolean isSealed(Entry entry) {
+        return entry.sealLength() == OwnerKey.SEAL_BYTES || SharedSeal.isSharedLength(entry.sealLength());
+    }
+
+    private Hash covered(Entry entry, byte[] seal) {
+        return seal.length == OwnerKey.SEAL_BYTES
+                ? entry.contentHash()
+                : SharedSeal.root(entry.contentHash(), seal, this::parent);
+    }
+
+    private Hash parent(Hash left, Hash right) {
+        int slot = Math.floorMod(left.prefix(), NODES);
+        Node node = nodes[slot];
+        if (node == null || !node.left.equals(left) || !node.right.equals(right)) {
+            node = new Node(left, right, hasher.seals(left, right));
+            nodes[slot] = node;
         }
-        verified.put(hash, seal);
-        return true;
+        return node.hash;
+    }
+
+    private SignedHash cache(Hash covered, byte[] seal) {
+        SignedHash signature = new SignedHash(covered, seal, OwnerKey.identityOf(seal, 0, hasher), keys);
+        signatures[slot(seal)] = signature;
+        return signature;
+    }
+
+    /** A signature starts with a pseudo-random point. */
+    private int slot(byte[] seal) {
+        return Math.floorMod(Hash.read(seal, OwnerKey.PUBLIC_BYTES).prefix(), signatures.length);
     }
 }

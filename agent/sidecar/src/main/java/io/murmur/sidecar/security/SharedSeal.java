@@ -4,6 +4,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
 
 /**
  * A seal whose signature covers several entries. Their content hashes are the leaves of a Merkle tree, whose root is
@@ -65,8 +66,10 @@ final class SharedSeal {
     /**
      * Returns the root that a seal's path yields for a content hash, or {@link Hash#ZERO}, which no agent signs, if its
      * position is invalid.
+     *
+     * @param parent computes {@link Hasher#seals}
      */
-    static Hash root(Hash content, byte[] seal, Hasher hasher) {
+    static Hash root(Hash content, byte[] seal, BinaryOperator<Hash> parent) {
         int index = (seal[POSITION_AT] & 0xFF) >> 4;
         int leaves = (seal[POSITION_AT] & 0xF) + 1;
         int height = (seal.length - SIBLINGS_AT) / Hash.BYTES;
@@ -76,7 +79,7 @@ final class SharedSeal {
         Hash hash = content;
         for (int i = 0; i < height; i++) {
             Hash sibling = Hash.read(seal, SIBLINGS_AT + i * Hash.BYTES);
-            hash = (index >> i & 1) == 0 ? hasher.seals(hash, sibling) : hasher.seals(sibling, hash);
+            hash = (index >> i & 1) == 0 ? parent.apply(hash, sibling) : parent.apply(sibling, hash);
         }
         return hash;
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContentStore {
     private final long bytesMax;
+    private final Runnable onChange;
     private final Map<Hash, Bytes> values = new HashMap<>();
 
     /** Reference counts of the values that callers need although no entry may refer to them yet. */
@@ -33,8 +34,9 @@ public final class ContentStore {
     private final AtomicLong sweeps = new AtomicLong();
 
     /** @param bytesMax the maximum total size of all values */
-    ContentStore(long bytesMax) {
+    ContentStore(long bytesMax, Runnable onChange) {
         this.bytesMax = bytesMax;
+        this.onChange = onChange;
     }
 
     public synchronized @Nullable Bytes get(Hash content) {
@@ -48,6 +50,7 @@ public final class ContentStore {
             return false;
         }
         restore(content, value);
+        onChange.run();
         return true;
     }
 
@@ -92,6 +95,9 @@ public final class ContentStore {
             }
             sweeps.incrementAndGet();
             Set<Hash> unused = markCandidates();
+            if (unused.isEmpty()) {
+                return;
+            }
             for (State state : states.get()) {
                 state.trie().forEach(entry -> {
                     if (entry.kind() == Kind.REFERENCE) {
@@ -118,6 +124,7 @@ public final class ContentStore {
         for (Hash content : candidates) {
             Bytes value = values.remove(content);
             bytes -= value == null ? 0 : value.length();
+            onChange.run();
         }
         candidates.clear();
     }

@@ -49,6 +49,7 @@ public final class DiskStore implements Store, Saver.Source {
     private final RestoredState restored;
     private final Saver saver;
     private final DirectoryClaim claim;
+    private volatile Runnable listener = () -> {};
 
     // guarded by this
     private final Map<String, byte[]> facts;
@@ -70,11 +71,11 @@ public final class DiskStore implements Store, Saver.Source {
         facts = new HashMap<>(file.facts);
         elections = new HashMap<>(file.elections);
         owner = owner(hasher);
-        contents = new ContentStore(contentBytesMax);
+        contents = new ContentStore(contentBytesMax, this::changed);
         file.contents(contents, hasher);
         restored = restore(file, hasher);
-        electionStore = new StoredElections(elections, facts, this::awaitDurable, this);
-        decisions = new StoredDecisions(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS));
+        electionStore = new StoredElections(elections, facts, this::awaitDurable, this::changed, this);
+        decisions = new StoredDecisions(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS), this::changed);
         saver = new Saver(dataDir, file, this, troubles, eraseAfter);
     }
 
@@ -265,12 +266,27 @@ public final class DiskStore implements Store, Saver.Source {
                     bytes(incarnation),
                     (saved, next) -> Member.isLater(number(next), number(saved)) ? next : saved);
         }
+        changed();
         await(INCARNATION_TIMEOUT_MILLIS);
     }
 
     @Override
     public synchronized void track(Supplier<SavedState> source) {
         agent = source;
+    }
+
+    @Override
+    public void onChange(Runnable next) {
+        listener = next;
+    }
+
+    private void changed() {
+        listener.run();
+    }
+
+    @Override
+    public boolean isAtRest() {
+        return saver.isAtRest();
     }
 
     @Override

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 public final class EphemeralStore implements Store {
     private final ContentStore contents;
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
-    private final ElectionStore elections = new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, this);
+    private final ElectionStore elections =
+            new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, () -> {}, this);
     private final StoredDecisions decisions = StoredDecisions.ephemeral();
 
     /**
@@ -22,7 +23,7 @@ public final class EphemeralStore implements Store {
      * @param contentBytesMax the maximum total size of large values
      */
     public EphemeralStore(long contentBytesMax) {
-        contents = new ContentStore(contentBytesMax);
+        contents = new ContentStore(contentBytesMax, () -> {});
     }
 
     @Override
@@ -55,6 +56,14 @@ public final class EphemeralStore implements Store {
 
     @Override
     public void track(Supplier<SavedState> agent) {}
+
+    @Override
+    public void onChange(Runnable listener) {}
+
+    @Override
+    public boolean isAtRest() {
+        return true;
+    }
 
     @Override
     public void save() {}

@@ -33,6 +33,9 @@ final class Saver {
      */
     private static final long SYNC_NANOS = 1_000 * MILLI;
 
+    /** How long after a change rounds still have work: the sync, and compaction once freed space can be reused. */
+    private static final long UPKEEP_NANOS = StoreFile.RETENTION_MILLIS * MILLI + 2 * SYNC_NANOS;
+
     /** A round that takes longer raises a trouble. */
     private static final long SLOW_NANOS = 3_000 * MILLI;
 
@@ -68,6 +71,7 @@ final class Saver {
     private @Nullable StoreFile file;
     private boolean synced = true;
     private long syncedNanos = System.nanoTime();
+    private long changedNanos = System.nanoTime();
 
     // guarded by this
     private List<CompletableFuture<Void>> waiters = new ArrayList<>();
@@ -77,6 +81,7 @@ final class Saver {
     private long retryAtNanos = System.nanoTime();
     private boolean busy;
     private long busySinceNanos;
+    private boolean upkeep;
 
     Saver(DataDirectory dataDir, StoreFile file, Source source, Troubles troubles, Duration eraseAfter) {
         this.rewrites = new RewriteSchedule(eraseAfter);
@@ -123,6 +128,11 @@ final class Saver {
         return failures > 0;
     }
 
+    /** Returns whether no round is running or requested, and another one would have nothing to sync, compact or retry. */
+    synchronized boolean isAtRest() {
+        return !busy && !requested && waiters.isEmpty() && failures == 0 && !upkeep;
+    }
+
     /** Stops the thread, and waits up to {@link #CLOSE_TIMEOUT} for it to close the file. */
     void stop(boolean saveFirst) {
         synchronized (this) {
@@ -160,6 +170,7 @@ final class Saver {
 
     private synchronized Round next() {
         busy = false;
+        upkeep = !synced || System.nanoTime() - changedNanos < UPKEEP_NANOS;
         while (phase == Phase.RUNNING && (backoffNanos() > 0 || (!requested && waiters.isEmpty()))) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, backoffNanos() > 0 ? backoffNanos() : Long.MAX_VALUE);
@@ -184,7 +195,10 @@ final class Saver {
             StoreFile open = file == null ? reopen() : file;
             file = open;
             source.write(open);
-            synced &= !open.commit();
+            if (open.commit()) {
+                synced = false;
+                changedNanos = System.nanoTime();
+            }
             boolean due = System.nanoTime() - syncedNanos >= SYNC_NANOS;
             if (!synced && (due || !round.waiters.isEmpty() || round.phase != Phase.RUNNING)) {
                 open.sync();
@@ -199,7 +213,9 @@ final class Saver {
             if (due) {
                 syncedNanos = System.nanoTime();
                 long version = open.version();
-                open.compact();
+                if (open.compact()) {
+                    changedNanos = System.nanoTime();
+                }
                 synced = open.version() == version;
             }
             if (round.phase == Phase.RUNNING && source.isComplete() && rewrites.tryStart(open.createdMillis())) {

@@ -36,6 +36,12 @@ public interface Store extends AutoCloseable {
      */
     void track(Supplier<SavedState> agent);
 
+    /** Sets the listener for changes to the store's own data, which the next save includes. It must not block. */
+    void onChange(Runnable listener);
+
+    /** Returns whether further saves would do nothing until the data changes. */
+    boolean isAtRest();
+
     /** Requests an asynchronous save, which is free if nothing has changed. */
     void save();
 

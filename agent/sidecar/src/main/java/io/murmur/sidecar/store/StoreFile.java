@@ -10,8 +10,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreFile {
     private static final int PEERS_MAX = 64;
     private static final int CACHE_MEGABYTES = 1;
+    private static final int STORAGE_KEY_BYTES = Long.BYTES + Hash.BYTES;
 
     /** Small, because writing one entry rewrites its entire page. */
     private static final int PAGE_BYTES = 4_096;
@@ -36,7 +39,7 @@ final class StoreFile {
     private static final int COMMIT_KILOBYTES = 4_096;
 
     /** The delay before freed space is reused. The file has been synced by then. */
-    private static final int RETENTION_MILLIS = 5_000;
+    static final int RETENTION_MILLIS = 5_000;
 
     /** Chunks with a lower fill rate are compacted. */
     private static final int FILL_PERCENT = 50;
@@ -62,6 +65,12 @@ final class StoreFile {
     private Set<Address> savedPeers = Set.of();
     private List<Address> contacts = List.of();
     private boolean decisionsWritten;
+
+    /** Whether the next commit contains a compaction. */
+    private boolean compacted;
+
+    /** One pass over the file for each change. A compaction leaves garbage itself, so a small file would never rest. */
+    private long compactionsLeft;
 
     /** Opens a file, which may be empty. */
     StoreFile(String name) {
@@ -178,27 +187,47 @@ final class StoreFile {
             compare(after, map);
             return;
         }
-        before.trie().forEachMissing(after.trie(), entry -> map.put(keyBytes(entry.key()), bytes(entry)));
+        before.trie().forEachMissing(after.trie(), entry -> map.put(storageKey(entry), bytes(entry)));
         after.trie().forEachMissing(before.trie(), entry -> {
-            if (after.get(entry.key()) == null) {
-                map.remove(keyBytes(entry.key()));
+            Entry successor = after.get(entry.key());
+            if (successor == null || successor.version() != entry.version()) {
+                map.remove(storageKey(entry));
             }
         });
     }
 
     private static void compare(State wanted, MVMap<byte[], byte[]> map) {
-        for (byte[] hash : List.copyOf(map.keySet())) {
-            if (wanted.get(Hash.read(hash, 0)) == null) {
-                map.remove(hash);
+        List<byte[]> obsolete =
+                map.keySet().stream().filter(key -> !isStorageKey(key, wanted)).toList();
+        List<Entry> entries = new ArrayList<>(wanted.size());
+        wanted.trie().forEach(entries::add);
+        entries.sort(Comparator.comparingLong(Entry::version)); // reads each page once
+        for (Entry entry : entries) {
+            byte[] key = storageKey(entry);
+            byte[] bytes = bytes(entry);
+            if (!Arrays.equals(map.get(key), bytes)) {
+                map.put(key, bytes);
             }
         }
-        wanted.trie().forEach(entry -> {
-            byte[] hash = keyBytes(entry.key());
-            byte[] bytes = bytes(entry);
-            if (!Arrays.equals(map.get(hash), bytes)) {
-                map.put(hash, bytes);
-            }
-        });
+        obsolete.forEach(map::remove);
+    }
+
+    /**
+     * Returns an entry's version, followed by its key's hash. New entries thus share the last pages of the map, instead
+     * of rewriting one page each. H2 may commit at any time, so write an entry before removing its predecessor: if both
+     * are read, the merge keeps the newer.
+     */
+    private static byte[] storageKey(Entry entry) {
+        byte[] key =
+                ByteBuffer.allocate(STORAGE_KEY_BYTES).putLong(entry.version()).array();
+        entry.key().write(key, Long.BYTES);
+        return key;
+    }
+
+    /** Returns whether this is the storage key of an entry in a state. Earlier releases used only the key's hash. */
+    private static boolean isStorageKey(byte[] key, State state) {
+        Entry entry = key.length == STORAGE_KEY_BYTES ? state.get(Hash.read(key, Long.BYTES)) : null;
+        return entry != null && entry.version() == ByteBuffer.wrap(key).getLong();
     }
 
     /** Writes only the differences. Values are immutable, so comparing hashes suffices. */
@@ -264,7 +293,11 @@ final class StoreFile {
         boolean changed = file.hasUnsavedChanges();
         if (changed) {
             file.commit();
+            if (!compacted) {
+                compactionsLeft = 1 + file.getFileStore().size() / REWRITTEN_BYTES;
+            }
         }
+        compacted = false;
         return changed;
     }
 
@@ -273,9 +306,11 @@ final class StoreFile {
         file.sync();
     }
 
-    /** Does a bounded amount of compaction, so that the file stays close to the size of its data. */
-    void compact() {
-        file.compact(FILL_PERCENT, REWRITTEN_BYTES);
+    /** Does a bounded amount of compaction, so that the file stays close to the size of its data. Returns whether there was any to do. */
+    boolean compact() {
+        compacted = compactionsLeft > 0 && file.compact(FILL_PERCENT, REWRITTEN_BYTES);
+        compactionsLeft -= compacted ? 1 : 0;
+        return compacted;
     }
 
     void close() {

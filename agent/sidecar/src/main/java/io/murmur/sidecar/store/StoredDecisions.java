@@ -16,6 +16,8 @@ final class StoredDecisions implements DecisionStore {
     /** Null if there is no disk. */
     private final @Nullable Runnable save;
 
+    private final Runnable onChange;
+
     // guarded by this
     private final Map<String, byte[]> kept;
     private Map<String, byte[]> changed = new HashMap<>();
@@ -35,14 +37,15 @@ final class StoredDecisions implements DecisionStore {
      * @param restored the records of the previous run
      * @param save requests a save and waits briefly for it
      */
-    StoredDecisions(Map<String, byte[]> restored, @Nullable Runnable save) {
+    StoredDecisions(Map<String, byte[]> restored, @Nullable Runnable save, Runnable onChange) {
         this.kept = new HashMap<>(restored);
         this.save = save;
+        this.onChange = onChange;
     }
 
     /** Returns a store without a disk. That is safe for an agent that gets a new identity on every start. */
     static StoredDecisions ephemeral() {
-        return new StoredDecisions(Map.of(), null);
+        return new StoredDecisions(Map.of(), null, () -> {});
     }
 
     @Override
@@ -98,6 +101,7 @@ final class StoredDecisions implements DecisionStore {
                 kept.put(name, bytes);
             }
         });
+        onChange.run();
         return ++changes;
     }
 

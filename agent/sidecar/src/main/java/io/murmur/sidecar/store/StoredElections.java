@@ -32,6 +32,7 @@ final class StoredElections implements ElectionStore {
     private final Map<Long, byte[]> groups;
     private final Map<String, byte[]> facts;
     private final BooleanSupplier durable;
+    private final Runnable onChange;
     private final Object lock;
 
     /**
@@ -40,12 +41,19 @@ final class StoredElections implements ElectionStore {
      * @param groups the record of each group
      * @param facts the agent's own metadata
      * @param durable returns whether the maps are synced, and may wait briefly for that
+     * @param onChange called after a map has changed
      * @param lock held while a map is accessed
      */
-    StoredElections(Map<Long, byte[]> groups, Map<String, byte[]> facts, BooleanSupplier durable, Object lock) {
+    StoredElections(
+            Map<Long, byte[]> groups,
+            Map<String, byte[]> facts,
+            BooleanSupplier durable,
+            Runnable onChange,
+            Object lock) {
         this.groups = groups;
         this.facts = facts;
         this.durable = durable;
+        this.onChange = onChange;
         this.lock = lock;
     }
 
@@ -104,6 +112,7 @@ final class StoredElections implements ElectionStore {
         synchronized (lock) {
             if (group != group()) {
                 facts.put(GROUP, new RecordWriter().u64(group).toArray());
+                onChange.run();
             }
         }
     }
@@ -124,6 +133,7 @@ final class StoredElections implements ElectionStore {
             facts.put(
                     SWARM_TERM,
                     new RecordWriter().u64(term.group()).u64(term.value()).toArray());
+            onChange.run();
         }
     }
 
@@ -150,6 +160,7 @@ final class StoredElections implements ElectionStore {
         }
         groups.put(group, out.toArray());
         evictOldest();
+        onChange.run();
     }
 
     private static HardState read(byte[] bytes) {

@@ -70,6 +70,9 @@ public final class EventLoops {
         private static final int TASKS_MAX = Integer.MAX_VALUE;
         private static final long TASKS_MILLIS = 2;
 
+        /** How long a loop without timers waits for I/O. Netty would wake it once a second. */
+        private static final long IDLE_NANOS = 10_000_000_000L;
+
         Loops(int threads, ThreadFactory factory, IoHandlerFactory sockets) {
             super(threads, factory, sockets);
         }
@@ -77,7 +80,12 @@ public final class EventLoops {
         @Override
         protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... none) {
             return new SingleThreadIoEventLoop(
-                    this, executor, sockets, TASKS_MAX, RejectedExecutionHandlers.reject(), TASKS_MILLIS);
+                    this, executor, sockets, TASKS_MAX, RejectedExecutionHandlers.reject(), TASKS_MILLIS) {
+                @Override
+                protected long delayNanos(long nowNanos) {
+                    return nextScheduledTaskDeadlineNanos() == -1 ? IDLE_NANOS : super.delayNanos(nowNanos);
+                }
+            };
         }
     }
 

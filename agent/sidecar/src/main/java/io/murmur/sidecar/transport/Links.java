@@ -95,7 +95,7 @@ public record Links(List<Link> links, Routing routing) {
     }
 
     /** Looks up a route by connecting a UDP socket, which sends nothing. */
-    private static Optional<InetAddress> route(InetSocketAddress to) {
+    public static Optional<InetAddress> route(InetSocketAddress to) {
         try (DatagramChannel socket = DatagramChannel.open()) {
             socket.connect(to);
             return socket.getLocalAddress() instanceof InetSocketAddress from

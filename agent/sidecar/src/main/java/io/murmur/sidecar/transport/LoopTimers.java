@@ -17,6 +17,11 @@ public final class LoopTimers {
     /** Timers due within this time of each other share one event loop timer. */
     private static final long SLACK_NANOS = 20_000;
 
+    private static final long NEVER = Long.MAX_VALUE - 2 * SLACK_NANOS;
+
+    /** The longest wait, since the event loop's clock misses a suspend. Probes normally wake the loop sooner. */
+    private static final long WAIT_NANOS_MAX = 1_500_000_000L;
+
     private final EventLoop loop;
     private final LongSupplier clock;
     private final LongConsumer fire;
@@ -32,7 +37,7 @@ public final class LoopTimers {
      * Creates an empty heap.
      *
      * @param fire called with the token of each timer that is due
-     * @param afterwards called once after each batch of such calls
+     * @param afterwards called once after each batch of such calls, and at least every 1.5 s
      */
     public LoopTimers(EventLoop loop, LongSupplier clock, LongConsumer fire, Runnable afterwards) {
         this.loop = loop;
@@ -67,12 +72,14 @@ public final class LoopTimers {
     }
 
     private void arm() {
-        if (stopped || size == 0 || deadlines[0] + SLACK_NANOS >= armedNanos) {
+        long earliest = size == 0 ? NEVER : deadlines[0];
+        if (stopped || earliest + SLACK_NANOS >= armedNanos) {
             return;
         }
         disarm();
-        armedNanos = deadlines[0];
-        long delay = Math.max(0, armedNanos - clock.getAsLong());
+        long now = clock.getAsLong();
+        long delay = Math.clamp(earliest - now, 0, WAIT_NANOS_MAX);
+        armedNanos = Math.min(earliest, now + delay);
         armed = loop.schedule(this::fireDue, delay, TimeUnit.NANOSECONDS);
     }
 

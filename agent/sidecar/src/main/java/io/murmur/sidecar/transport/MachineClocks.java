@@ -1,10 +1,5 @@
 package io.murmur.sidecar.transport;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-
 /** A machine's three clocks: monotonic, wall and uptime. Comparing them reveals suspends and wall-clock steps. */
 interface MachineClocks {
     /** The {@link #uptimeNanos} of a system that does not report it. */
@@ -22,8 +17,6 @@ interface MachineClocks {
     /** Returns this machine's clocks. Only Linux reports its uptime. */
     static MachineClocks system() {
         return new MachineClocks() {
-            private static final Path UPTIME = Path.of("/proc/uptime");
-
             @Override
             public long awakeNanos() {
                 return System.nanoTime();
@@ -36,12 +29,7 @@ interface MachineClocks {
 
             @Override
             public long uptimeNanos() {
-                try {
-                    String text = Files.readString(UPTIME, StandardCharsets.US_ASCII);
-                    return (long) (Double.parseDouble(text.substring(0, text.indexOf(' '))) * 1e9);
-                } catch (IOException | RuntimeException e) {
-                    return UNKNOWN;
-                }
+                return Uptime.nanos();
             }
         };
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,27 @@ class ServerIT {
             assertTrue(waiting.ended());
         } finally {
             end.countDown();
+        }
+    }
+
+    @Test
+    void aResponseWithoutAThreadTimesOutAndKeepsItsPlace() throws Exception {
+        Route stuck = Route.get("/stuck", new Route.AsyncHandler() {
+            @Override
+            public ApiResponse handle(ApiRequest request) {
+                throw new IllegalStateException("the request needs no thread");
+            }
+
+            @Override
+            public PendingResponse start(ApiRequest request) {
+                return new PendingResponse(new CompletableFuture<>(), 1, () -> ApiResponse.json(503, List.of()));
+            }
+        });
+        try (Listener listener = listener(stuck, Route.get("/fine", _ -> ApiResponse.json(200, List.of())));
+                RawClient wire = get(listener, "/stuck")) {
+            wire.send("GET /fine HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            assertEquals(503, wire.reply().code());
+            assertEquals(200, wire.reply().code());
         }
     }
 

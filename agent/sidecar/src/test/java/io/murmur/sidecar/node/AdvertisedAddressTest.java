@@ -100,14 +100,15 @@ class AdvertisedAddressTest {
     void aChangedRouteIsATroubleUntilItChangesBack() {
         Troubles troubles = new Troubles();
         AdvertisedAddress advertised = AdvertisedAddress.of("", WILDCARD, List.of(), machine(Map.of(), ETH0));
-        advertised.check(List.of(SEED), machine(Map.of()), troubles);
+        advertised.check(List.of(SEED), machine(Map.of()).routing(), troubles);
         assertTrue(troubles.active().isEmpty(), "a seed without a route raises no trouble");
-        advertised.check(List.of(SEED), machine(Map.of("10.0.0.9", "10.0.0.2")), troubles);
+        advertised.check(List.of(SEED), machine(Map.of("10.0.0.9", "10.0.0.2")).routing(), troubles);
         Troubles.Report report = troubles.active().iterator().next();
         assertEquals(Trouble.ADDRESS, report.trouble());
         assertTrue(
                 report.reason().contains("192.168.1.20:7946") && report.reason().contains("10.0.0.2"));
-        advertised.check(List.of(SEED), machine(Map.of("10.0.0.9", "192.168.1.20")), troubles);
+        advertised.check(
+                List.of(SEED), machine(Map.of("10.0.0.9", "192.168.1.20")).routing(), troubles);
         assertTrue(troubles.active().isEmpty());
     }
 }

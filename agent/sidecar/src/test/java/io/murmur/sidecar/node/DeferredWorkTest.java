@@ -1,5 +1,6 @@
 package io.murmur.sidecar.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,10 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +21,12 @@ class DeferredWorkTest {
     private static final long SECOND = 1_000_000_000L;
 
     private long nowNanos;
-    private final DeferredWork work = new DeferredWork(() -> nowNanos);
+    private CompletableFuture<?> preparation = CompletableFuture.completedFuture(null);
+    private final List<Integer> windows = new ArrayList<>();
+    private final DeferredWork work = new DeferredWork(() -> nowNanos, datagrams -> {
+        windows.add(datagrams.size());
+        return preparation;
+    });
 
     private boolean bypasses(Message message) {
         byte[] bytes = new byte[1_200];
@@ -55,6 +65,23 @@ class DeferredWorkTest {
 
         assertFalse(bypasses(new Message.Digest(1)));
         assertFalse(bypasses(extension(Family.SPREAD)));
+    }
+
+    @Test
+    void workWaitsForItsPreparationAndKeepsItsOrder() {
+        List<Integer> handled = new ArrayList<>();
+        preparation = new CompletableFuture<>();
+        IntStream.range(0, 100).forEach(i -> work.add(new byte[1], () -> handled.add(i)));
+        work.add(() -> handled.add(100));
+
+        assertFalse(work.runSlice(), "the event loop does not spin");
+        assertEquals(List.of(), handled);
+        assertTrue(bypasses(extension(Family.ELECTION)));
+
+        preparation.completeExceptionally(new IllegalStateException("the work does not depend on the result"));
+        assertFalse(work.runSlice());
+        assertEquals(IntStream.rangeClosed(0, 100).boxed().toList(), handled);
+        assertEquals(List.of(64, 36), windows);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -122,6 +123,28 @@ class SealProperties {
         assertFalse(verifier.genuine(received.getFirst().sealed(seal)));
         assertFalse(
                 verifier.genuine(received.getFirst().sealed(received.getLast().seal())), "the seal of another entry");
+    }
+
+    @Example
+    void aBatchCostsOneSignatureAndAboutOneHashForEachEntry() {
+        List<Entry> received = batch(16).stream().map(this::transmitted).toList();
+        long hashes = hasher.count();
+        assertEquals(
+                1,
+                received.stream().map(verifier::expect).filter(Objects::nonNull).count());
+        received.forEach(entry -> assertTrue(verifier.genuine(entry)));
+        assertTrue(hasher.count() - hashes < 3 * 16, "without the caches, each entry costs five");
+    }
+
+    @Example
+    void aForgeryWithTheSignatureOfABatchNeitherPassesNorSpoilsTheBatch() {
+        List<Entry> received = batch(2).stream().map(this::transmitted).toList();
+        Entry forged =
+                sealed(owner.id(), new byte[9]).sealed(received.getFirst().seal());
+        assertFalse(Objects.requireNonNull(verifier.expect(forged)).isValid());
+        assertFalse(verifier.genuine(forged));
+        assertTrue(verifier.genuine(received.getFirst()));
+        assertFalse(verifier.genuine(forged));
     }
 
     @Example

@@ -76,6 +76,7 @@ class DiskFailureTest {
             FaultyDisk.inject(Fault.FULL);
             setState(store, SavedStates.EMPTY);
             assertThrows(CompletionException.class, () -> store.saved().join());
+            assertFalse(store.isAtRest(), "a failed save must be retried");
             Files.writeString(directory.resolve("agent.mv"), "noise ".repeat(5_000));
             setState(store, state);
             FaultyDisk.inject(Fault.NONE);

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.hierarchical.election.Configuration;
+import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -25,8 +28,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -62,6 +68,39 @@ class DiskStoreTest {
             assertEquals(4, found.watermark());
             assertEquals(later, SavedStates.EMPTY.apply(found.entries()).collect(4));
             assertEquals(1, store.contents().hashes().size());
+        }
+    }
+
+    @Test
+    void keepsOneCopyOfEachKeyEvenIfTwoEntriesHaveOneVersion() throws StoreException {
+        Entry first = SavedStates.entry(5, "a", "1");
+        Entry rival = SavedStates.entry(5, "a", "2");
+        Entry newer = SavedStates.entry(9, "b", "2");
+        try (DiskStore store = open()) {
+            save(store, SavedStates.EMPTY.apply(List.of(first, SavedStates.entry(6, "b", "1"))), 6);
+            save(store, SavedStates.EMPTY.apply(List.of(rival, newer)), 9);
+        }
+        try (DiskStore store = open()) {
+            assertEquals(List.of(rival, newer), store.restored().entries());
+        }
+    }
+
+    @Test
+    void movesEntriesThatAnEarlierReleaseStoredByTheirKeyHash() throws StoreException {
+        Entry entry = SavedStates.entry(5, "a", "1");
+        open().close();
+        try (MVStore file = MVStore.open(directory.resolve("agent.mv").toString())) {
+            byte[] key = new byte[Hash.BYTES];
+            byte[] bytes = new byte[entry.encodedLength()];
+            entry.key().write(key, 0);
+            entry.encode(bytes, 0);
+            file.openMap("entries").put(key, bytes);
+        }
+        for (int start = 0; start < 2; start++) {
+            try (DiskStore store = open()) {
+                assertEquals(List.of(entry), store.restored().entries());
+                save(store, SavedStates.EMPTY.apply(List.of(entry)), 5);
+            }
         }
     }
 
@@ -108,6 +147,26 @@ class DiskStoreTest {
             assertEquals(id, again.owner().id());
             assertEquals(7, again.restored().incarnation());
             assertEquals(after, SavedStates.EMPTY.apply(again.restored().entries()));
+        }
+    }
+
+    @Test
+    void reportsEveryChangeThatTheAgentsViewDoesNotShow() throws StoreException {
+        try (DiskStore store = open()) {
+            List<Runnable> changes = List.of(
+                    () -> store.saveIncarnation(3),
+                    () -> store.elections().group(5),
+                    () -> store.elections().swarmTerm(new SwarmTerm(5, 1)),
+                    () -> store.elections().load(5, Configuration.NONE),
+                    () -> store.decisions().persistAsync(Map.of("name", Bytes.of(new byte[1]))),
+                    () -> store.contents().put(Hash.ZERO, Bytes.of(new byte[1])),
+                    () -> store.contents().sweep(List::of));
+            AtomicBoolean reported = new AtomicBoolean();
+            store.onChange(() -> reported.set(true));
+            for (int i = 0; i < changes.size(); i++) {
+                changes.get(i).run();
+                assertTrue(reported.getAndSet(false), "change " + i);
+            }
         }
     }
 

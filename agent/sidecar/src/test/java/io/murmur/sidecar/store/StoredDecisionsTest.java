@@ -59,7 +59,7 @@ class StoredDecisionsTest {
 
     @Test
     void aRetryDoesNotWaitForLaterChanges() {
-        StoredDecisions memory = new StoredDecisions(Map.of(), () -> {});
+        StoredDecisions memory = new StoredDecisions(Map.of(), () -> {}, () -> {});
         assertFalse(memory.persist(Map.of("ballot/1", ONE)));
         try (MVStore file = MVStore.open(null)) {
             memory.write(file.openMap("decisions"), true);

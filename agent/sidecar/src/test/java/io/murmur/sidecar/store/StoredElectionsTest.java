@@ -29,7 +29,7 @@ class StoredElectionsTest {
     private final Map<Long, byte[]> map = new HashMap<>();
     private final Map<String, byte[]> facts = new HashMap<>();
     private final AtomicBoolean durable = new AtomicBoolean(true);
-    private final StoredElections elections = new StoredElections(map, facts, durable::get, this);
+    private final StoredElections elections = new StoredElections(map, facts, durable::get, () -> {}, this);
 
     @TempDir
     private Path directory = Path.of("");

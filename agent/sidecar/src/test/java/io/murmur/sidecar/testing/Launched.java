@@ -43,7 +43,7 @@ public final class Launched {
         return command;
     }
 
-    private static String classPath() {
+    public static String classPath() {
         return Main.class.getClassLoader() instanceof URLClassLoader loader
                 ? Stream.of(loader.getURLs()).map(URL::getPath).collect(Collectors.joining(File.pathSeparator))
                 : String.valueOf(System.getProperty("java.class.path"));

@@ -6,11 +6,13 @@ import io.murmur.config.ConfigTemplate;
 import io.murmur.config.Setting;
 import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.run.Preflight;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
@@ -208,10 +210,17 @@ public final class AgentCommand implements Callable<Integer> {
         return values;
     }
 
-    /** Merges the configuration file, if any, with the environment and the options. */
-    static Config config(@Nullable Path file, Map<String, Setting> options) {
+    /** Merges the configuration file, if any, with the environment and the options. Loads the ledger if it is set. */
+    private static Config config(@Nullable Path file, Map<String, Setting> options) {
+        if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
+            LedgerJar.load(); // a pipe can be read only once
+        }
         try {
-            return read(file, options);
+            Config config = read(file, options);
+            if (config.ledger().enabled()) {
+                LedgerJar.require();
+            }
+            return config;
         } catch (ConfigException e) {
             throw invalid(e);
         }

@@ -5,6 +5,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.admin.OperationException;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputException;
+import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.log.Console;
 import io.murmur.sidecar.log.SwarmLog;
@@ -74,6 +75,7 @@ final class AgentProcess {
         } catch (OutputException e) {
             LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
         }
+        sidecar.add(Feature.every(HeapTrimmer.CHECK_SECONDS, new HeapTrimmer()::check));
         new CountDownLatch(1).await();
     }
 
@@ -101,7 +103,7 @@ final class AgentProcess {
         try {
             Keyring keyring = Keys.of(config, source.devKey());
             Sidecar sidecar = Sidecar.start(config, keyring, source, Build.VERSION, List.of(swarmLog));
-            swarmLog.start(sidecar.node());
+            sidecar.add(swarmLog.start(sidecar.node()));
             return sidecar;
         } catch (StoreException | IOException | IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));

@@ -6,7 +6,6 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.time.Duration;
@@ -34,7 +33,7 @@ public final class StandardOutput {
      * too.
      */
     static boolean isTerminal() {
-        return call("isatty", FunctionDescriptor.of(JAVA_INT, JAVA_INT), DESCRIPTOR) == 1;
+        return Libc.call("isatty", FunctionDescriptor.of(JAVA_INT, JAVA_INT), DESCRIPTOR) == 1;
     }
 
     /** Exits the process once the pipe's reader has gone. An idle watch would not notice until its next write. */
@@ -52,19 +51,8 @@ public final class StandardOutput {
             MemorySegment pollfd = arena.allocate(POLLFD_BYTES, JAVA_INT.byteAlignment());
             pollfd.set(JAVA_INT, 0, DESCRIPTOR);
             FunctionDescriptor poll = FunctionDescriptor.of(JAVA_INT, ValueLayout.ADDRESS, JAVA_LONG, JAVA_INT);
-            return call("poll", poll, pollfd, 1L, -1) == 1
+            return Libc.call("poll", poll, pollfd, 1L, -1) == 1
                     && (pollfd.get(JAVA_SHORT, REVENTS_OFFSET) & POLLERR_OR_POLLHUP) != 0;
-        }
-    }
-
-    @SuppressWarnings("restricted") // the launcher enables native access
-    private static int call(String function, FunctionDescriptor signature, Object... arguments) {
-        Linker linker = Linker.nativeLinker();
-        try {
-            return (Integer) linker.downcallHandle(linker.defaultLookup().findOrThrow(function), signature)
-                    .invokeWithArguments(arguments);
-        } catch (Throwable e) {
-            throw new IllegalStateException("cannot call " + function, e);
         }
     }
 }

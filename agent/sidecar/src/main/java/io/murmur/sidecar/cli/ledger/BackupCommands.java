@@ -9,6 +9,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.BackupDocuments.ErasedReplicaDocument;
@@ -192,6 +193,7 @@ final class BackupCommands {
 
         @Override
         public Integer call() throws IOException {
+            LedgerJar.require();
             List<StoppedMember> members = new ArrayList<>();
             try {
                 for (Path directory : directories.stream().distinct().toList()) {

@@ -1,0 +1,1 @@
+"""`./murmur measure`: the headline figures of this checkout beside those of another commit."""

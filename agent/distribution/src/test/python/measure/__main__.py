@@ -1,0 +1,111 @@
+"""The command line, and the list of figures."""
+
+import argparse
+import signal
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+
+from measure import agents, builds, ledger, simulator
+from measure.builds import Build, Unmeasured
+from measure.table import Comparison, Sample, row
+
+LAST_RELEASE = "a3b3cb8"
+MILLION = 1_000_000
+
+
+@dataclass(frozen=True)
+class Measurement:
+    title: str
+    measure: Callable[[Build], Sample]
+    is_timed: bool = True
+    """False for counts, which need only one turn."""
+
+
+def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
+    many, few = options.agents or MILLION, options.agents or 1000
+
+    def update(title: str, topology: str) -> list[Measurement]:
+        return [
+            Measurement(f"{many:,} agents, {title}", partial(simulator.command, agents=many, topology=topology)),
+            Measurement("until all have the update", partial(simulator.inputs, agents=many, topology=topology), False),
+        ]
+
+    def quiet(title: str, topology: str) -> Measurement:
+        measure = partial(simulator.quiet_input, agents=few, topology=topology)
+        return Measurement(f"a quiet input of {few:,} agents, {title}", measure, False)
+
+    def installed(title: str, measure: Callable[[Build, int, float], Sample]) -> list[Measurement]:
+        size, scale = options.processes, options.percent / 100
+        return [Measurement(f"{size} installed agents, {title}", lambda build: measure(build, size, scale))]
+
+    return {
+        "flat": update("flat", "flat"),
+        "tree": update("in a tree", "hierarchical"),
+        "rest": [
+            Measurement(f"{many:,} agents at rest, network timing", partial(simulator.at_rest, agents=many)),
+            Measurement("until all have the update", partial(simulator.spread_at_rest, agents=many), False),
+        ],
+        "growth": [Measurement(f"growth to {many:,} agents", partial(simulator.growth, agents=many))],
+        "flat-input": [quiet("flat", "flat")],
+        "tree-input": [quiet("in a tree", "hierarchical")],
+        "idle": installed("idle: the median agent", agents.idle),
+        "overwrites": installed("memory after overwrites", agents.overwrites),
+        "writes": installed("writes by HTTP", agents.writes),
+        "ledger": [Measurement("the ledger beside etcd", partial(ledger.beside_etcd, scale=options.percent / 100))],
+    }
+
+
+def positive(text: str) -> int:
+    if not text.isdecimal() or int(text) == 0:
+        raise argparse.ArgumentTypeError(f"expected a positive integer, not {text!r}")
+    return int(text)
+
+
+def parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="murmur measure",
+        description="Measures two builds in turns, and prints their medians and ratios. A BUILD is a commit, whose "
+        "packages are built once and cached, or the directory of an installation or a checkout.",
+    )
+    add = parser.add_argument
+    add("--build", metavar="BUILD", help="what to measure; default: the packages of this checkout")
+    add("--against", metavar="BUILD", default=LAST_RELEASE, help="default: %(default)s, the last release")
+    add("--alone", action="store_true", help="measure one build, without ratios")
+    add("--turns", metavar="N", type=positive, default=3, help="default: %(default)s")
+    add("--agents", metavar="N", type=positive, help="simulated agents; default: a million, or 1,000 for one input")
+    add("--processes", metavar="N", type=positive, default=10, help="installed agents; default: %(default)s")
+    add("--percent", metavar="P", type=positive, default=100, help="shortens their waits and loads to P percent")
+    names = ", ".join(figures(parser.parse_args([])))
+    add("figures", metavar="FIGURE", nargs="*", default=["flat", "tree"], help=f"{names}; default: flat and tree")
+    return parser
+
+
+def main() -> int:
+    arguments = parser()
+    options = arguments.parse_intermixed_args()
+    known = figures(options)
+    for name in options.figures:
+        if name not in known:
+            arguments.error(f"there is no figure {name!r}; choose from {', '.join(known)}")
+    compared = [builds.resolve(name) for name in [options.build] + ([] if options.alone else [options.against])]
+    print(row("", [build.name for build in compared], "" if options.alone else "ratio"))
+    has_failed = False
+    for measurement in (measurement for name in options.figures for measurement in known[name]):
+        print(measurement.title, flush=True)
+        comparison = Comparison(compared)
+        comparison.run(measurement.measure, options.turns if measurement.is_timed else 1)
+        print(*comparison.lines(), sep="\n", flush=True)
+        has_failed |= comparison.has_failed()
+    return int(has_failed)
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # unwind, which stops the processes under measurement
+    try:
+        sys.exit(main())
+    except (Unmeasured, OSError) as problem:
+        sys.exit(f"murmur measure: {problem}")
+    except KeyboardInterrupt:
+        sys.exit(130)

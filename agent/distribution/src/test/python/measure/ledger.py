@@ -1,0 +1,133 @@
+"""One durable shard of three agents beside three members of etcd, on the same disk.
+
+The same clients write 100 bytes to each leader. etcd takes its turns before the agents start and after they stop, so
+that their compilers do not slow it down. `scale` multiplies all durations.
+"""
+
+import json
+import shutil
+import socket
+import subprocess
+import tempfile
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+from statistics import mean
+
+from measure.builds import ROOT, Build, Skipped, output
+from measure.swarm import Agent, swarm, wait_for
+from measure.table import Sample
+from support import request, stop
+
+CLIENTS = (1, 64)
+TURN_SECONDS = 5
+SIZE = 3
+
+
+@dataclass(frozen=True)
+class Turn:
+    """The writes a second of one load, and what all three agents spent on each write."""
+
+    rate: float
+    cpu_ms: float
+    wake_ups: float
+
+
+@dataclass(frozen=True)
+class Clients:
+    program: Path
+    seconds: float
+
+    def rate(self, dialect: str, url: str, count: int) -> float:
+        return float(json.loads(output(self.program, "load", dialect, url, str(count), str(self.seconds)))["perSecond"])
+
+    def turn(self, agents: Sequence[Agent], count: int) -> Turn:
+        def spent() -> tuple[float, int]:
+            return sum(agent.cpu_seconds() for agent in agents), sum(agent.wake_ups() for agent in agents)
+
+        url = wait_for("electing a leader", lambda: leading_agent(agents))
+        cpu, wake_ups = spent()
+        rate = self.rate("murmur", url, count)
+        cpu_after, wake_ups_after = spent()
+        writes = max(1, rate * self.seconds)
+        return Turn(rate, 1000 * (cpu_after - cpu) / writes, (wake_ups_after - wake_ups) / writes)
+
+
+def beside_etcd(build: Build, scale: float) -> Sample:
+    if not (shutil.which("etcd") and shutil.which("go")):
+        raise Skipped("needs etcd and go")
+    with tempfile.TemporaryDirectory(prefix="murmur-measure-") as folder, etcd(Path(folder)) as leading_member:
+        clients = Clients(Path(folder) / "clients", TURN_SECONDS * scale)
+        output("go", "-C", ROOT / "agent/sidecar/src/test/go", "build", "-buildvcs=false", "-o", clients.program)
+
+        def etcd_turn() -> dict[int, float]:
+            return {count: clients.rate("etcd-grpc", leading_member(), count) for count in CLIENTS}
+
+        before = etcd_turn()
+        with swarm(build, SIZE, founders()) as agents:
+            turns = [{count: clients.turn(agents, count) for count in CLIENTS} for _ in range(8)]
+            figures = {"RSS of the largest agent, MB": max(agent.resident_mb() for agent in agents)}
+        after = etcd_turn()
+    periods = {
+        f"first {10 * scale:g} s": turns[:1],
+        f"first {60 * scale:g} s": turns[:6],
+        f"next {20 * scale:g} s": turns[6:],
+    }
+    for count in CLIENTS:
+        who = f"{count} client{'s' * (count > 1)}"
+        peer = mean([before[count], after[count]])
+        figures[f"{who}, etcd: writes a second"] = peer
+        for period, taken in periods.items():
+            rate = mean(turn[count].rate for turn in taken)
+            figures[f"{who}, {period}: writes a second"] = rate
+            figures[f"{who}, {period}: times etcd"] = rate / peer
+        figures[f"{who}, last turn: CPU for each write, ms"] = turns[-1][count].cpu_ms
+        figures[f"{who}, last turn: wake-ups for each write"] = turns[-1][count].wake_ups
+    return figures
+
+
+def free_addresses(count: int) -> list[str]:
+    """Uses ports below the ephemeral range, which the system gives to no other socket."""
+    found: list[str] = []
+    for port in range(23000, 23500):
+        with suppress(OSError), socket.create_server(("127.0.0.1", port)):
+            found.append(f"127.0.0.1:{port}")
+        if len(found) == count:
+            break
+    return found
+
+
+def founders() -> list[dict[str, str]]:
+    names = ",".join(f"agent-{number}" for number in range(SIZE))
+    return [{"MURMUR_LEDGER_BIND": bind, "MURMUR_LEDGER_FOUNDERS": names} for bind in free_addresses(SIZE)]
+
+
+def leading_agent(agents: Sequence[Agent]) -> str | None:
+    """Returns the API of the leader, once that accepts a write."""
+    if request(f"{agents[0].api}/v1/ledger/first", "PUT", "1")[0] != 200:
+        return None
+    leader = agents[0].get("ledger-status")["shards"][0]["leader"]
+    return agents[int(leader.removeprefix("agent-"))].api if leader else None
+
+
+@contextmanager
+def etcd(folder: Path) -> Iterator[Callable[[], str]]:
+    """Starts the members, and yields a function that returns the URL of their leader."""
+    urls = [f"http://{address}" for address in free_addresses(2 * SIZE)]
+    peers, members = urls[:SIZE], urls[SIZE:]
+    cluster = ",".join(f"etcd-{number}={peer}" for number, peer in enumerate(peers))
+    with ExitStack() as running:
+        for number, (peer, member) in enumerate(zip(peers, members, strict=True)):
+            words = ["etcd", f"--name=etcd-{number}", f"--initial-cluster={cluster}"]
+            words += [f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}"]
+            words += [f"--listen-client-urls={member}", f"--advertise-client-urls={member}"]
+            running.callback(stop, subprocess.Popen(words, cwd=folder, stderr=subprocess.DEVNULL))
+        yield lambda: wait_for("electing etcd's leader", lambda: next(filter(leads, members), None))
+
+
+def leads(member: str) -> bool:
+    try:
+        return "\netcd_server_is_leader 1" in request(f"{member}/metrics")[1]
+    except ConnectionError:
+        return False

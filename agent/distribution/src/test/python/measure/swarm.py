@@ -1,0 +1,101 @@
+"""Installed agents on loopback, configured as by the Debian package, and what Linux reports about them."""
+
+import json
+import os
+import re
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any, TypeVar
+from urllib.parse import quote
+
+from measure.builds import Build, Skipped, Unmeasured, output
+from support import request, stop, swarm_key, write
+
+T = TypeVar("T")
+
+
+def wait_for(what: str, read: Callable[[], T | None], seconds: float = 120) -> T:
+    deadline = time.monotonic() + seconds
+    while not (result := read()):
+        if time.monotonic() > deadline:
+            raise Unmeasured(f"{what}: timed out after {seconds} s")
+        time.sleep(0.2)
+    return result
+
+
+class Agent:
+    def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
+        self.process, self.log = process, log
+        self.address, self.api = wait_for("starting an agent", self.addresses).groups()
+
+    def addresses(self) -> re.Match[str] | None:
+        if self.process.poll() is not None:
+            raise Unmeasured(f"an agent exited with {self.process.returncode}\n{self.log.read_text().strip()}")
+        return re.search(r" at (\S+), API at (\S+)\n", self.log.read_text())
+
+    def get(self, path: str) -> Any:
+        return json.loads(request(f"{self.api}/v1/{path}")[1])
+
+    def values(self, prefix: str) -> dict[str, str]:
+        pages = [self.get(f"entries?prefix={prefix}")]
+        while after := pages[-1].get("next"):
+            pages.append(self.get(f"entries?prefix={prefix}&after={quote(after)}"))
+        return {entry["key"]: entry["value"] for page in pages for entry in page["entries"]}
+
+    def resident_mb(self) -> float:
+        return total("VmRSS", Path(f"/proc/{self.process.pid}/status")) / 1024
+
+    def cpu_seconds(self) -> float:
+        # The id that clock_getcpuclockid(3) returns. /proc has only hundredths of a second.
+        return time.clock_gettime(~self.process.pid << 3 | 2)
+
+    def wake_ups(self) -> int:
+        """Counts those of the threads that still run."""
+        return total("voluntary_ctxt_switches", *Path(f"/proc/{self.process.pid}/task").glob("*/status"))
+
+    def deaths_logged(self) -> int:
+        return len(re.findall(r" (?:is|are) dead\b", self.log.read_text()))
+
+
+def total(field: str, *statuses: Path) -> int:
+    found = 0
+    for status in statuses:
+        try:
+            found += sum(map(int, re.findall(rf"^{field}:\s+(\d+)", status.read_text(), re.MULTILINE)))
+        except (FileNotFoundError, ProcessLookupError):
+            continue  # the thread has just ended
+    return found
+
+
+@contextmanager
+def swarm(build: Build, size: int, variables: Sequence[Mapping[str, str]] = ()) -> Iterator[list[Agent]]:
+    """Starts agents, and waits until each is ready and knows all. `variables` has the own ones of each agent."""
+    if not Path("/proc/self/task").is_dir():
+        raise Skipped("needs Linux")
+    output(build.launcher, "--version")  # a checkout's launcher may first have to build
+    env = {name: value for name, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", name)}
+    with tempfile.TemporaryDirectory(prefix="murmur-measure-") as folder, ExitStack() as running:
+        work = Path(folder)
+        write(work / "swarm.key", swarm_key())
+        config = write(work / "murmur.yaml", build.config.read_text().replace("/etc/murmur", folder))
+        agents: list[Agent] = []
+        for number in range(size):
+            name, own = f"agent-{number}", {**env, **(variables[number] if variables else {})}
+            options = [f"--config={config}", f"--name={name}", f"--data-dir={work / name}"]
+            options += ["--bind=127.0.0.1:0", "--api=127.0.0.1:0", *(f"--join={seed.address}" for seed in agents[:1])]
+            with open(work / f"{name}.log", "wb") as log:
+                process = subprocess.Popen(
+                    [build.launcher, "agent", *options], env=own, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                )
+            running.callback(stop, process)
+            agents.append(Agent(process, Path(log.name)))
+        wait_for("joining", lambda: all(has_joined(agent.get("health"), size) for agent in agents))
+        yield agents
+
+
+def has_joined(health: dict[str, Any], size: int) -> bool:
+    return bool(health["ready"] and health["members"] == size)

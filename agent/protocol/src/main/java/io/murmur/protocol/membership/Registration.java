@@ -1,0 +1,72 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A new member's request to be announced to its group. All new members register with the live member that has the
+ * lowest id, so that it can announce their {@link Arrivals} together. It responds with its roster.
+ */
+final class Registration {
+    private static final int ATTEMPTS_MAX = 3;
+
+    private final AgentContext local;
+    private final ClaimQueue claims;
+    private final long timeoutNanos;
+    private long group;
+    /** The requests sent in this group. Each goes to the next higher id, because the previous one may be dead. */
+    private int attempts;
+
+    private long dueNanos;
+
+    Registration(AgentContext local, MembershipSettings settings, ClaimQueue claims) {
+        this.claims = claims;
+        this.local = local;
+        this.timeoutNanos = settings.probeIntervalNanos() / 2;
+    }
+
+    /** Sends the first request. */
+    void start() {
+        var _ = request();
+    }
+
+    /** Handles a timeout. Returns whether the registration has ended without a response. */
+    boolean endsAt(long turn) {
+        return turn == Timer.turn(dueNanos) && (local.lifecycle() != Lifecycle.READY || !request());
+    }
+
+    /** Sends the next request. If there is none left to try, gossips this agent's claim and returns false. */
+    private boolean request() {
+        if (group != local.group()) {
+            group = local.group();
+            attempts = 0;
+        }
+        Member registrar = attempts < ATTEMPTS_MAX ? peer(attempts++) : null;
+        if (registrar == null) {
+            claims.add(local.self(), local.id());
+            return false;
+        }
+        local.send(registrar.address(), new Message.Join(local.self()));
+        dueNanos = local.nowNanos() + timeoutNanos;
+        local.schedule(timeoutNanos, Timer.token(Timer.REGISTRATION, dueNanos));
+        return true;
+    }
+
+    /** Returns the live peer with this rank in the order of ids, or null. */
+    private @Nullable Member peer(int rank) {
+        Roster roster = local.roster();
+        int lower = 0;
+        for (int slot = 0; slot < roster.slots(); slot++) {
+            Member member = roster.at(slot);
+            if (member != null && member.id() != local.id() && member.status().live() && lower++ == rank) {
+                return member;
+            }
+        }
+        return null;
+    }
+}

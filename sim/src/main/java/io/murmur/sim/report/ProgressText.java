@@ -1,0 +1,123 @@
+package io.murmur.sim.report;
+
+import io.murmur.sim.run.Progress;
+import java.util.Locale;
+import java.util.function.DoubleSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the progress of one run, or of a series of runs, in one line. Thread-safe. */
+public final class ProgressText implements Progress {
+    private static final int BAR_WIDTH = 10;
+
+    private final DoubleSupplier clock;
+    /** Null until a run has been set up, and for runs that report no progress. */
+    private @Nullable Run run;
+
+    private long live;
+    private long holders;
+    /** Empty during the rounds. */
+    private String phase = "running";
+
+    private int runs = 1;
+    private int runsDone;
+    /** The runs that were finished before this process started, or -1. */
+    private int runsResumed = -1;
+
+    private double runsDoneSeconds;
+
+    private record Run(Schedule schedule, DoubleSupplier rounds, TimeLeft timeLeft) {}
+
+    /** Takes a clock of the seconds since the start. */
+    ProgressText(DoubleSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Reports how many runs of a series are finished: before the first starts, and after each. */
+    public synchronized void runs(int done, int all) {
+        runs = all;
+        runsDone = done;
+        runsResumed = runsResumed < 0 ? done : runsResumed;
+        runsDoneSeconds = clock.getAsDouble();
+        run = null;
+        phase = "running";
+    }
+
+    @Override
+    public synchronized void settingUp() {
+        phase = "setting up the swarm";
+    }
+
+    @Override
+    public synchronized void started(Schedule schedule, DoubleSupplier rounds) {
+        run = new Run(schedule, rounds, new TimeLeft(schedule, clock.getAsDouble(), rounds.getAsDouble()));
+        phase = "";
+    }
+
+    @Override
+    public synchronized void passed(long liveAgents, long holdingAgents) {
+        live = liveAgents;
+        holders = holdingAgents;
+        if (run != null) {
+            run.timeLeft.observe(clock.getAsDouble(), run.rounds.getAsDouble(), live);
+        }
+    }
+
+    @Override
+    public synchronized void finishing() {
+        phase = "finishing";
+    }
+
+    /** Returns the elapsed time, the progress, and the time left if it can be estimated. */
+    synchronized String line() {
+        double seconds = clock.getAsDouble();
+        long whole = (long) seconds;
+        String elapsed = String.format(Locale.ROOT, "%d:%02d ", whole / 60, whole % 60);
+        return elapsed + (runs > 1 ? series(seconds) : single(seconds));
+    }
+
+    private String series(double seconds) {
+        String count = bar(runsDone, runs) + String.format(Locale.ROOT, " %,d of %,d runs", runsDone, runs);
+        int timed = runsDone - runsResumed;
+        double left = timed == 0 ? 0 : runsDoneSeconds / timed * (runs - runsDone) - (seconds - runsDoneSeconds);
+        return list(count, run == null ? "" : position(run), left < 1 ? "" : TimeLeft.about(left) + " at this rate");
+    }
+
+    private String single(double seconds) {
+        if (run == null) {
+            return phase;
+        }
+        if (!phase.isEmpty()) {
+            return list(phase, position(run));
+        }
+        double rounds = run.rounds.getAsDouble();
+        run.timeLeft.observe(seconds, rounds, live);
+        String share = rounds < run.schedule.growsUntil()
+                ? share(live, run.schedule.places(), "have joined")
+                : holders > 0 ? share(holders, live, "have the update") : "";
+        return list(share, position(run), run.timeLeft.at(seconds));
+    }
+
+    private static String position(Run run) {
+        double rounds = run.rounds.getAsDouble();
+        return run.schedule.roundSeconds() > 0
+                ? String.format(Locale.ROOT, "at %.3f s", rounds * run.schedule.roundSeconds())
+                : "round " + ((long) rounds + 1);
+    }
+
+    /** Rounds down, so that 100 % means all. */
+    private static String share(long part, long all, String what) {
+        long permille = 1_000 * part / Math.max(1, all);
+        return bar(part, all) + " " + permille / 10 + "." + permille % 10 + " % " + what;
+    }
+
+    private static String bar(long part, long all) {
+        int full = Math.clamp(BAR_WIDTH * part / Math.max(1, all), 0, BAR_WIDTH);
+        return "[" + "#".repeat(full) + ".".repeat(BAR_WIDTH - full) + "]";
+    }
+
+    private static String list(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+    }
+}
