@@ -246,12 +246,12 @@ public final class Agent {
 
     /** Expires the keys that are due. Returns whether this caused a write. */
     private boolean expireKeys() {
-        return gossip.merger().expirer() != null && writes().expireKeys();
+        return gossip.expirer() != null && writes().expireKeys();
     }
 
     /** Finishes an input: requests missing content, and expedites the next round if there are fresh updates. */
     private void followUp() {
-        gossip.requestContents();
+        gossip.finishInput();
         if (gossip.fresh()) {
             gossip.expedite();
         } else if (membership.fresh()) {
@@ -434,7 +434,7 @@ public final class Agent {
 
     /** Returns the expiry index of {@link #state}. Readers must use it to hide expired entries. */
     public ExpiryIndex expiries() {
-        return gossip.merger().expiries();
+        return gossip.expiries();
     }
 
     /** Returns the entries of {@link Scope#AGENT}. */

@@ -167,12 +167,12 @@ final class EntryWriter {
     }
 
     ExpiryIndex expiries() {
-        return gossip.merger().expiries();
+        return gossip.expiries();
     }
 
     /** Handles the expiry timer. */
     void onExpiryTimer(long turn) {
-        KeyExpirer expirer = gossip.merger().expirer();
+        KeyExpirer expirer = gossip.expirer();
         if (expirer != null) {
             expirer.fire(turn);
         }
@@ -180,7 +180,7 @@ final class EntryWriter {
 
     /** Expires the keys that are due. Returns whether this caused a write. */
     boolean expireKeys() {
-        KeyExpirer expirer = gossip.merger().expirer();
+        KeyExpirer expirer = gossip.expirer();
         if (expirer == null) {
             return false;
         }

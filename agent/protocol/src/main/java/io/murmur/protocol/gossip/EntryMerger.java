@@ -1,6 +1,5 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
@@ -137,13 +136,14 @@ public final class EntryMerger {
     }
 
     /** Returns the key expirer, or null if no expiry record has been seen. */
-    public @Nullable KeyExpirer expirer() {
+    @Nullable
+    KeyExpirer expirer() {
         return expirer;
     }
 
-    /** Returns the expiry index of the state. */
-    public ExpiryIndex expiries() {
-        return expirer == null ? ExpiryIndex.NONE : expirer.expiries();
+    /** Returns whether a new instance would behave alike, from the next input on. */
+    boolean isIdle() {
+        return deliveryDelay == null && fullState == null && expirer == null;
     }
 
     /** Indexes the expiry records and large values of the initial state. */

@@ -1,6 +1,8 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.event.QueryHeader;
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Dissemination;
 import io.murmur.protocol.host.Event.Agreement;
@@ -38,9 +40,10 @@ public final class Gossip {
     private final Exchanges exchanges;
     private final RumourQueue rumours = new RumourQueue();
     private final Watermarks watermarks;
-    private final EntryMerger merger;
     private final @Nullable Convergence convergence;
 
+    /** Null between inputs, unless it has something to remember. */
+    private @Nullable EntryMerger merger;
     /** Null while the agent has nothing to repair. */
     private @Nullable Repair repair;
     /** Null until the agent meets a large value or a query. */
@@ -57,8 +60,11 @@ public final class Gossip {
         this.timer = new RoundTimer(local, settings);
         this.exchanges = new Exchanges(local, extension.formsGroups());
         this.watermarks = new Watermarks(local, settings, extension);
-        this.merger = new EntryMerger(local, this);
         this.convergence = settings.convergenceSamples() > 0 ? new Convergence(settings.convergenceSamples()) : null;
+    }
+
+    AgentContext local() {
+        return local;
     }
 
     GossipSettings settings() {
@@ -81,7 +87,7 @@ public final class Gossip {
     public Repair repair() {
         Repair known = repair;
         if (known == null) {
-            known = new Repair(local, settings, rumours, merger, watermarks, dissemination);
+            known = new Repair(this);
             repair = known;
         }
         return known;
@@ -96,10 +102,20 @@ public final class Gossip {
         return known;
     }
 
-    /** Sends the requests for large values that became due during this input. */
-    public void requestContents() {
+    /** Finishes an input: sends the requests for large values that are due, and releases idle components. */
+    public void finishInput() {
         if (contents != null) {
             contents.sendRequests();
+        }
+        releaseIdle();
+    }
+
+    private void releaseIdle() {
+        if (merger != null && merger.isIdle()) {
+            merger = null;
+        }
+        if (repair != null && repair.isIdle()) {
+            repair = null;
         }
     }
 
@@ -145,17 +161,40 @@ public final class Gossip {
         contents().onChunk(message, reply);
     }
 
+    /** Returns the component that merges entries, which the caller must not retain. */
     public EntryMerger merger() {
-        return merger;
+        EntryMerger known = merger;
+        if (known == null) {
+            known = new EntryMerger(local, this);
+            merger = known;
+        }
+        return known;
+    }
+
+    /** Returns the key expirer, or null if no expiry record has been seen. */
+    public @Nullable KeyExpirer expirer() {
+        return merger == null ? null : merger.expirer();
+    }
+
+    /** Returns the expiry index of the state. */
+    public ExpiryIndex expiries() {
+        KeyExpirer expirer = expirer();
+        return expirer == null ? ExpiryIndex.NONE : expirer.expiries();
+    }
+
+    /** Returns whether updates are streaming in directly from their writers. */
+    boolean streaming() {
+        return merger != null && merger.streaming();
+    }
+
+    /** Returns whether the state recently rejected an entry for lack of capacity, and is still full. */
+    boolean full() {
+        return merger != null && merger.full();
     }
 
     /** Touches the objects that an exchange needs, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
-        return exchanges.prefetch()
-                + rumours.size()
-                + watermarks.prefetch()
-                + (merger.expirer() == null ? 0 : 1)
-                + (timer.backedOff() ? 1 : 0);
+        return exchanges.prefetch() + rumours.size() + watermarks.prefetch() + (timer.backedOff() ? 1 : 0);
     }
 
     /** Returns how many peers the round of a timer will probably draw. */
@@ -174,7 +213,10 @@ public final class Gossip {
 
     /** Schedules the first round. */
     public void start() {
-        merger.restored();
+        if (local.state().size() > 0) {
+            merger().restored();
+            releaseIdle();
+        }
         timer.start();
     }
 
@@ -227,7 +269,7 @@ public final class Gossip {
 
     /** Applies and disseminates a local write. */
     public void wrote(Entry entry, @Nullable CreationContext context) {
-        merger.wrote(entry, context);
+        merger().wrote(entry, context);
         if (!dissemination.wrote(entry)) {
             rumours.add(entry, 0);
         }
@@ -256,7 +298,6 @@ public final class Gossip {
         }
         if (repair != null) {
             repair.tick();
-            repair = repair.isIdle() ? null : repair;
         }
         watermarks.raise();
         scheduleNext(peers > 0);
@@ -272,7 +313,7 @@ public final class Gossip {
         if (digest) {
             exchanges.startRound(wanted, local.nowNanos());
         }
-        boolean singleExchange = merger.streaming() || (missed == 0 && onlyClaims());
+        boolean singleExchange = streaming() || (missed == 0 && onlyClaims());
         int exchanged = !digest ? 0 : singleExchange ? 1 : wanted;
         @Nullable Member[] chosen = local.tools().round().contacts();
         int count = PeerSelector.choose(local, exchanges.statistics(), settings.uniformShare(), chosen, wanted);
@@ -304,7 +345,7 @@ public final class Gossip {
         if (!spread.direct() || rumours.fresh() == 0) {
             return settings.hotIntervalNanos();
         }
-        boolean waits = exchanges.missing() > 0 && merger.streaming();
+        boolean waits = exchanges.missing() > 0 && streaming();
         return (waits ? TIMEOUT_INTERVALS : 1) * settings.intervalNanos();
     }
 
@@ -314,7 +355,7 @@ public final class Gossip {
      * frequent and batches larger.
      */
     private long updateInterval() {
-        boolean streaming = merger.streaming();
+        boolean streaming = streaming();
         boolean fitsOneDatagram = RumourBatch.size(rumours, 1, local) == rumours.size();
         if (fitsOneDatagram && !streaming) {
             return settings.newsIntervalNanos();
@@ -379,7 +420,7 @@ public final class Gossip {
         }
         boolean same = header.rootIs(local.root(reply.reach()));
         compared(same, header.sender(), reply.reach());
-        if (!same && !sendDelta(reply, header, sameGroup) && !merger.appliedAny(header)) {
+        if (!same && !sendDelta(reply, header, sameGroup) && (merger == null || !merger.appliedAny(header))) {
             repair().start(reply, header.sender());
         }
     }
@@ -411,7 +452,7 @@ public final class Gossip {
 
     /** Compares roots with a peer, using the header of a probe or its ack. */
     public void compareRoots(DatagramReader header, Scope reach) {
-        if (!merger.streaming()) { // in a stream, roots always differ by what is in flight
+        if (!streaming()) { // in a stream, roots always differ by what is in flight
             compared(reach == Scope.GROUP && header.rootIs(local.root()), header.sender(), reach);
         }
     }
@@ -436,7 +477,7 @@ public final class Gossip {
 
     /** Ends any back-off, unless the difference is probably in flight or the state is full. */
     private void wake() {
-        if (!dissemination.isSpreading() && !merger.full()) {
+        if (!dissemination.isSpreading() && !full()) {
             timer.wake();
         }
     }

@@ -49,10 +49,10 @@ public final class Repair {
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
+    private final Gossip gossip;
     private final AgentContext local;
     private final GossipSettings settings;
     private final RumourQueue rumours;
-    private final EntryMerger merger;
     private final Watermarks watermarks;
     private final Dissemination dissemination;
     private @Nullable PendingWants wants;
@@ -60,31 +60,25 @@ public final class Repair {
     private long intervalNanos = Long.MIN_VALUE;
     private int started;
 
-    Repair(
-            AgentContext local,
-            GossipSettings settings,
-            RumourQueue rumours,
-            EntryMerger merger,
-            Watermarks watermarks,
-            Dissemination dissemination) {
-        this.local = local;
-        this.settings = settings;
-        this.rumours = rumours;
-        this.merger = merger;
-        this.watermarks = watermarks;
-        this.dissemination = dissemination;
+    Repair(Gossip gossip) {
+        this.gossip = gossip;
+        this.local = gossip.local();
+        this.settings = gossip.settings();
+        this.rumours = gossip.rumours();
+        this.watermarks = gossip.watermarks();
+        this.dissemination = gossip.extension().dissemination();
     }
 
     /** Starts a trie comparison with a peer, subject to the per-interval limit. */
     void start(Reply reply, long peer) {
-        if (merger.full()) {
+        if (gossip.full()) {
             return;
         }
         if (intervalNanos == Long.MIN_VALUE || local.nowNanos() - intervalNanos >= settings.intervalNanos()) {
             intervalNanos = local.nowNanos();
             started = 0;
         }
-        if (started++ < (merger.streaming() ? 1 : settings.repairsPerInterval())) {
+        if (started++ < (gossip.streaming() ? 1 : settings.repairsPerInterval())) {
             local.observe(new Event.RepairStarted(peer));
             reply.add(nodes(0, 0, reply.reach()));
         }
@@ -103,7 +97,7 @@ public final class Repair {
             return;
         }
         boolean behind = watermarks.forRepair(header, reply) > local.state().watermark();
-        if (merger.full()) {
+        if (gossip.full()) {
             return; // any response would solicit entries
         }
         Trie<Entry> trie = local.state().trie();
@@ -128,7 +122,7 @@ public final class Repair {
                 reply.add(leaves(depth, path));
             } else {
                 reply.add(nodes(depth, path, reach));
-                if (reach == Scope.GROUP && merger.streaming()) {
+                if (reach == Scope.GROUP && gossip.streaming()) {
                     return; // every subtree differs by what is in flight; the next repair starts at another child
                 }
             }
@@ -174,7 +168,7 @@ public final class Repair {
 
     /** Requests an offered entry that {@link #isNewer}. */
     void offer(Message.Offer message, Reply reply) {
-        if (!reply.reach().covers(message.key()) || (find(message.key()) == null && merger.full())) {
+        if (!reply.reach().covers(message.key()) || (find(message.key()) == null && gossip.full())) {
             return;
         }
         if (fragments != null
@@ -222,7 +216,9 @@ public final class Repair {
             byte[] bytes = assembled.bytes().toArray();
             Entry entry = local.tools().entries().decode(bytes, 0, bytes.length);
             if (entry != null) {
-                merger.mergeReceived(new Message.Push(Spread.HOPS_UNKNOWN, entry, assembled.context()), header, reply);
+                gossip.merger()
+                        .mergeReceived(
+                                new Message.Push(Spread.HOPS_UNKNOWN, entry, assembled.context()), header, reply);
             }
         }
     }
@@ -296,7 +292,7 @@ public final class Repair {
 
     /** Returns whether an entry is probably in flight, along the tree or directly from its writer. */
     private boolean inFlight(long version, Scope reach) {
-        return inMulticast(version) || (reach == Scope.GROUP && merger.inFlight(version));
+        return inMulticast(version) || (reach == Scope.GROUP && gossip.merger().inFlight(version));
     }
 
     private int hopsTo(Entry entry) {
@@ -322,7 +318,7 @@ public final class Repair {
     private boolean lacks(long key, long version, long hash) {
         Entry mine = find(key);
         if (mine == null) {
-            return !merger.full();
+            return !gossip.full();
         }
         if (mine.version() != version) {
             return Long.compareUnsigned(mine.version(), version) < 0;

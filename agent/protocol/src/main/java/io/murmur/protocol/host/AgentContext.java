@@ -35,20 +35,10 @@ public final class AgentContext {
     private long nowNanos;
     private Lifecycle lifecycle = Lifecycle.NEW;
 
-    /** Null unless this agent of a tree knows the members of a flat swarm. */
-    private @Nullable Roster flatRoster;
-
     /** Null while no action is queued. */
     private @Nullable PendingActions pending;
 
-    /** Null until there is any wall-clock information. Until then, input time serves as the wall clock. */
-    private @Nullable ClockSkew clockSkew;
-
-    /** Null while no long link is open. */
-    private @Nullable LongLinks links;
-
-    /** Null until an entry arrives with a creation context. */
-    private @Nullable CreationContexts contexts;
+    private @Nullable Extras extras;
 
     /**
      * Creates the context of an agent that has not started.
@@ -127,11 +117,11 @@ public final class AgentContext {
 
     /** Returns the members of the flat swarm that is becoming this agent's tree, or null. */
     public @Nullable Roster flatRoster() {
-        return flatRoster;
+        return extras == null ? null : extras.flatRoster;
     }
 
     public void flatRoster(@Nullable Roster members) {
-        flatRoster = members;
+        extras().flatRoster = members;
     }
 
     /** Applies a claim to the roster. */
@@ -251,17 +241,12 @@ public final class AgentContext {
         if (context == null) {
             return;
         }
-        CreationContexts known = contexts;
-        if (known == null) {
-            known = new CreationContexts();
-            contexts = known;
-        }
-        known.put(entry, context);
+        extras().contexts().put(entry, context);
     }
 
     /** Returns the creation context to forward with an entry, or null if it had none or it was evicted. */
     public @Nullable CreationContext context(Entry entry) {
-        return contexts == null ? null : contexts.of(entry);
+        return extras == null ? null : extras.context(entry);
     }
 
     // --- time ------------------------------------------------------------------------------------------------------
@@ -283,7 +268,8 @@ public final class AgentContext {
      * local clock is known to be wrong, this is the peers' time. Not monotonic.
      */
     public long wallNanos() {
-        return clockSkew == null ? nowNanos : clockSkew.wallNanos();
+        ClockSkew skew = clockSkewOrNull();
+        return skew == null ? nowNanos : skew.wallNanos();
     }
 
     /** Returns {@link #wallNanos} in milliseconds. */
@@ -293,22 +279,23 @@ public final class AgentContext {
 
     /** Returns the offset of the local wall clock from input time, without any skew correction. */
     public long wallAheadNanos() {
-        return clockSkew == null ? 0 : clockSkew.wallAheadNanos();
+        ClockSkew skew = clockSkewOrNull();
+        return skew == null ? 0 : skew.wallAheadNanos();
     }
 
     /** Returns the clock skew estimator, creating it if necessary. */
     public ClockSkew clockSkew() {
-        ClockSkew known = clockSkew;
+        ClockSkew known = clockSkewOrNull();
         if (known == null) {
             known = new ClockSkew(this, clock.driftMillisMax() * NANOS_PER_MILLI);
-            clockSkew = known;
+            extras().clockSkew = known;
         }
         return known;
     }
 
     /** Returns the clock skew estimator, or null if it has not been needed yet. */
     public @Nullable ClockSkew clockSkewOrNull() {
-        return clockSkew;
+        return extras == null ? null : extras.clockSkew;
     }
 
     /** Returns the clock that versions this agent's writes. */
@@ -320,7 +307,7 @@ public final class AgentContext {
 
     /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
-        return (int) id + limiter.prefetch() + (contexts == null ? 0 : 1);
+        return (int) id + limiter.prefetch() + (extras == null ? 0 : 1);
     }
 
     public Toolkit tools() {
@@ -443,20 +430,20 @@ public final class AgentContext {
      * handles the response.
      */
     public void openLink(Address to, long peer) {
-        LongLinks known = links;
-        if (known == null) {
-            known = new LongLinks();
-            links = known;
-        }
-        send(to, new Message.Digest(known.open(peer, random, nowNanos)), Scope.SWARM);
+        send(to, new Message.Digest(extras().links().open(peer, random, nowNanos)), Scope.SWARM);
     }
 
     /** Completes a long link. Returns its duration in nanoseconds, or -1 if no such link is open. */
     public long closeLink(int exchange, long peer) {
-        long duration = links == null ? -1 : links.close(exchange, peer, nowNanos);
-        if (duration >= 0 && links != null && links.isEmpty()) {
-            links = null;
+        return extras == null ? -1 : extras.closeLink(exchange, peer, nowNanos);
+    }
+
+    private Extras extras() {
+        Extras known = extras;
+        if (known == null) {
+            known = new Extras();
+            extras = known;
         }
-        return duration;
+        return known;
     }
 }

@@ -52,7 +52,7 @@ public final class Membership implements Piggyback {
         this.claims = new ClaimQueue(local);
 
         this.discovery = new SwarmDiscovery(local, settings, extension);
-        this.prober = new Prober(local, settings, claims, discovery);
+        this.prober = new Prober(local, this);
         this.extension = extension;
     }
 
@@ -66,6 +66,14 @@ public final class Membership implements Piggyback {
     /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
         return (prober.isIdle() ? 0 : 1) + (claims.isEmpty() ? 0 : 1);
+    }
+
+    MembershipSettings settings() {
+        return settings;
+    }
+
+    ClaimQueue claims() {
+        return claims;
     }
 
     public SwarmDiscovery discovery() {

@@ -34,10 +34,7 @@ public final class Prober {
     private static final int DRAWS_PER_RELAY = 4;
 
     private final AgentContext local;
-    private final MembershipSettings settings;
-
-    private final ClaimQueue claims;
-    private final SwarmDiscovery discovery;
+    private final Membership membership;
 
     /** Null until a probe arrives while the regular send budget is exhausted. */
     private @Nullable ProbeReserve reserve;
@@ -51,18 +48,14 @@ public final class Prober {
     /** The local health multiplier (Lifeguard §IV-A). It makes a slow agent suspect fewer healthy members. */
     private int awareness;
 
-    Prober(AgentContext local, MembershipSettings settings, ClaimQueue claims, SwarmDiscovery discovery) {
-
+    Prober(AgentContext local, Membership membership) {
         this.local = local;
-        this.settings = settings;
-
-        this.claims = claims;
-        this.discovery = discovery;
+        this.membership = membership;
     }
 
     /** Schedules the first probe at a random offset within the interval. */
     void start() {
-        scheduleNext((long) (local.random().nextDouble() * settings.probeIntervalNanos()));
+        scheduleNext((long) (local.random().nextDouble() * membership.settings().probeIntervalNanos()));
     }
 
     /** Handles the probe interval timer. */
@@ -74,7 +67,7 @@ public final class Prober {
         if (target != null) {
             start(newProbe(target));
         }
-        scheduleNext(local.random().jittered(scaled(settings.probeIntervalNanos())));
+        scheduleNext(local.random().jittered(scaled(membership.settings().probeIntervalNanos())));
     }
 
     int awareness() {
@@ -83,7 +76,7 @@ public final class Prober {
 
     /** Adjusts the local health multiplier, within its bounds. */
     void changeAwareness(int by) {
-        int next = Math.clamp((long) awareness + by, 0, settings.awarenessMax());
+        int next = Math.clamp((long) awareness + by, 0, membership.settings().awarenessMax());
         if (next != awareness) {
             awareness = next;
             local.observe(new Event.AwarenessChanged(next));
@@ -235,16 +228,18 @@ public final class Prober {
         } else if (current != null && current.status() == Status.SUSPECT) {
             datagram.update(current, local.id());
         }
-        claims.fill(datagram, datagram.capacity());
+        membership.claims().fill(datagram, datagram.capacity());
         if (local.roster().dead() > 0) {
-            discovery.piggybackDead(datagram::write);
+            membership.discovery().piggybackDead(datagram::write);
         }
         probe.throttled |= !send(probe, to, datagram);
     }
 
     /** A slow agent repeats a check's probe instead of waiting longer. */
     private void scheduleTimeout(Probe probe) {
-        long timeout = probe.check == null ? scaled(settings.probeTimeoutNanos()) : settings.probeTimeoutNanos();
+        long timeout = probe.check == null
+                ? scaled(membership.settings().probeTimeoutNanos())
+                : membership.settings().probeTimeoutNanos();
         // a relay must send its nack before the requester times out
         long delay = probe.request == null ? timeout : timeout * 4 / 5;
         local.schedule(delay, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
@@ -300,7 +295,7 @@ public final class Prober {
     private int relays() {
         int doublings =
                 Integer.SIZE - Integer.numberOfLeadingZeros(local.roster().live());
-        return Math.max(settings.indirectProbes(), (doublings + 1) / 2);
+        return Math.max(membership.settings().indirectProbes(), (doublings + 1) / 2);
     }
 
     private void fail(Probe probe) {

@@ -35,7 +35,7 @@ public final class SwarmDiscovery {
     /** Null until a member dies or leaves. */
     private @Nullable DepartedMembers departed;
 
-    private long turn;
+    private int turn;
     /** Join attempts since the start; 0 once the agent has joined. */
     private int attempts;
 
@@ -74,7 +74,7 @@ public final class SwarmDiscovery {
 
     /** Makes a join attempt, and schedules a retry with exponential back-off. */
     public void join(long firedTurn) {
-        if (firedTurn != turn) {
+        if ((int) firedTurn != turn) {
             return;
         }
         if (local.lifecycle() == Lifecycle.JOINING && continuesAlone()) {
@@ -157,7 +157,7 @@ public final class SwarmDiscovery {
 
     /** Contacts a dead member and a missing seed, and forgets long-departed members. */
     public void heal(long firedTurn) {
-        if (firedTurn != turn || local.lifecycle() != Lifecycle.READY) {
+        if ((int) firedTurn != turn || local.lifecycle() != Lifecycle.READY) {
             return;
         }
         if (departed != null) {

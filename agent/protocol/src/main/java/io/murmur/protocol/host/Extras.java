@@ -1,0 +1,55 @@
+package io.murmur.protocol.host;
+
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.CreationContext;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of an {@link AgentContext} that few of a million simulated agents need. It creates them on demand. */
+final class Extras {
+    /** Null unless this agent of a tree knows the members of a flat swarm. */
+    @Nullable
+    Roster flatRoster;
+
+    /** Null until there is any wall-clock information. Until then, input time serves as the wall clock. */
+    @Nullable
+    ClockSkew clockSkew;
+
+    /** Null while no long link is open. */
+    private @Nullable LongLinks links;
+
+    /** Null until an entry arrives with a creation context. */
+    private @Nullable CreationContexts contexts;
+
+    CreationContexts contexts() {
+        CreationContexts known = contexts;
+        if (known == null) {
+            known = new CreationContexts();
+            contexts = known;
+        }
+        return known;
+    }
+
+    @Nullable
+    CreationContext context(Entry entry) {
+        return contexts == null ? null : contexts.of(entry);
+    }
+
+    LongLinks links() {
+        LongLinks known = links;
+        if (known == null) {
+            known = new LongLinks();
+            links = known;
+        }
+        return known;
+    }
+
+    /** See {@link AgentContext#closeLink}. */
+    long closeLink(int exchange, long peer, long nowNanos) {
+        long duration = links == null ? -1 : links.close(exchange, peer, nowNanos);
+        if (duration >= 0 && links != null && links.isEmpty()) {
+            links = null;
+        }
+        return duration;
+    }
+}
