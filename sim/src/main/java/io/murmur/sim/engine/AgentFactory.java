@@ -15,7 +15,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
-import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -26,6 +25,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.facts.FactEntries;
 import io.murmur.sim.facts.FactEntries.Fact;
+import io.murmur.sim.interning.SharedTools;
 import io.murmur.sim.program.Voters;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.lang.reflect.RecordComponent;
@@ -94,16 +94,11 @@ final class AgentFactory {
 
     /** Gives each shard the toolkit and signer that its agents share. */
     void equip(Shard[] shards) {
-        SharedEntries.GlobalCache entries = new SharedEntries.GlobalCache();
-        SharedTransitions transitions = new SharedTransitions(plan.capacity());
-        SharedMembers members = new SharedMembers(plan.capacity());
+        SharedTools tools = new SharedTools(plan.capacity(), plan.settings().limits());
         for (Shard shard : shards) {
             stores.put(shard.index(), disks.wrap(ElectionStore.FORGETFUL, shard));
-            Hasher hasher = new Hasher();
-            SharedEntries decoder =
-                    new SharedEntries(entries, hasher, plan.settings().limits());
             Signer signer = content -> seals.seal(population.id(shard.current()), content);
-            shard.equip(new Toolkit(hasher, decoder, transitions.forShard(), seals.copy(), members), signer);
+            shard.equip(tools.forShard(seals.copy()), signer);
         }
     }
 

@@ -360,7 +360,7 @@ public final class Gossip {
         if (fitsOneDatagram && !streaming) {
             return settings.newsIntervalNanos();
         }
-        long minimum = fitsOneDatagram ? merger.deliveryDelay().batchNanos() : settings.newsIntervalNanos();
+        long minimum = fitsOneDatagram ? merger().deliveryDelay().batchNanos() : settings.newsIntervalNanos();
         return Math.max(minimum, exchanges.roundTripNanos() / 2);
     }
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The queue is usually empty, and then allocates nothing.
  */
 final class ClaimQueue {
+    static final int SMALL_SWARM_MAX = 12;
+    private static final int RETRANSMIT_MULTIPLIER = 4;
+
     /** A join in a burst is transmitted this many times less often than other claims. */
     private static final int BURST_WEIGHT = 4;
 
@@ -129,8 +132,11 @@ final class ClaimQueue {
         }
     }
 
-    /** Ends a round, and drops the claims that have been sent {@code transmitsMax} times. */
-    void endRound(int transmitsMax) {
+    /** Ends a round, and drops the claims that have been sent often enough for the group's size. */
+    void endRound() {
+        int live = local.roster().live();
+        int decades = (int) Math.ceil(Math.log10(live + 1));
+        int transmitsMax = RETRANSMIT_MULTIPLIER * decades + (live <= SMALL_SWARM_MAX ? live : 0);
         pullRounds = Math.max(0, pullRounds - 1);
         for (Iterator<Claim> queued = claims.iterator(); queued.hasNext(); ) {
             Claim claim = queued.next();

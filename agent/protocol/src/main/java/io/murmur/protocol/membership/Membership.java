@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * which no other agent may do. A third party's claim that would remove or move a member goes to {@link ClaimVerifier}.
  */
 public final class Membership implements Piggyback {
-    private static final int RETRANSMIT_MULTIPLIER = 4;
-    private static final int SMALL_SWARM_MAX = 12;
-
     private final AgentContext local;
     private final MembershipSettings settings;
     private final ClaimQueue claims;
@@ -50,7 +47,6 @@ public final class Membership implements Piggyback {
         this.local = local;
         this.settings = settings;
         this.claims = new ClaimQueue(local);
-
         this.discovery = new SwarmDiscovery(local, settings, extension);
         this.prober = new Prober(local, this);
         this.extension = extension;
@@ -160,7 +156,7 @@ public final class Membership implements Piggyback {
 
     /** In a small group gossip is as cheap as a batch, and a flat swarm is too large for one agent to address. */
     private boolean isLargeGroup() {
-        return local.group() != 0 && local.roster().live() > SMALL_SWARM_MAX;
+        return local.group() != 0 && local.roster().live() > ClaimQueue.SMALL_SWARM_MAX;
     }
 
     /** Handles the timeout of a registration. */
@@ -494,9 +490,7 @@ public final class Membership implements Piggyback {
     @Override
     public void onRoundSent() {
         if (claims.isHot()) {
-            int live = local.roster().live();
-            int decades = (int) Math.ceil(Math.log10(live + 1));
-            claims.endRound(RETRANSMIT_MULTIPLIER * decades + (live <= SMALL_SWARM_MAX ? live : 0));
+            claims.endRound();
         }
     }
 }

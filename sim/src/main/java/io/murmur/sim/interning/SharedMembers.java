@@ -1,4 +1,4 @@
-package io.murmur.sim.engine;
+package io.murmur.sim.interning;
 
 import io.murmur.protocol.roster.Member;
 import java.util.function.UnaryOperator;

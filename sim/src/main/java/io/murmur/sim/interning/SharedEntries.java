@@ -1,4 +1,4 @@
-package io.murmur.sim.engine;
+package io.murmur.sim.interning;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;

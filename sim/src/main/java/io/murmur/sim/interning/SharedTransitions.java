@@ -1,4 +1,4 @@
-package io.murmur.sim.engine;
+package io.murmur.sim.interning;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
