@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Fragments and reassembles entries that do not fit in a datagram. Concurrent reassemblies are bounded. */
 public final class Fragments {
-    private static final int OPEN_MAX = 8;
-    private static final int COMPLETED_MAX = 16;
+    private static final int OPEN_MAX = 64;
+    private static final int OPEN_PER_PEER_MAX = 16;
+    private static final int COMPLETED_MAX = 2 * OPEN_MAX;
 
     /** How long a completed entry is remembered. Its first fragment may have been requested from several peers. */
     private static final long COMPLETED_NANOS = 2_000_000_000L;
@@ -32,11 +33,13 @@ public final class Fragments {
     /**
      * An entry being reassembled.
      *
+     * @param source the peer that sent the first fragment
      * @param peers the peers known to have it; the last one is tried next
      */
     private record Open(
             long key,
             long version,
+            Address source,
             ArrayDeque<Address> peers,
             Scope reach,
             Reassembly assembly,
@@ -139,23 +142,52 @@ public final class Fragments {
         }
         if (fragment.offset() != 0
                 || fragment.total() > Entry.BYTES_MAX
-                || open.size() >= OPEN_MAX
+                || !hasRoom(reply.to(), 0, 0)
                 || isCompleted(fragment, nowNanos)) {
             return null;
         }
         Reassembly assembly = new Reassembly(fragment.total(), 1, nowNanos);
         ArrayDeque<Address> peers = new ArrayDeque<>(List.of(reply.to()));
-        Open started = new Open(fragment.key(), fragment.version(), peers, reply.reach(), assembly, fragment.context());
+        Open started = new Open(
+                fragment.key(), fragment.version(), reply.to(), peers, reply.reach(), assembly, fragment.context());
         open.add(started);
         return started;
     }
 
+    /** Returns whether a peer may start another reassembly, beside those that are reserved for it and for all. */
+    boolean hasRoom(Address peer, int reservedForPeer, int reserved) {
+        int ofPeer = reservedForPeer;
+        for (Open entry : open) {
+            ofPeer += entry.source.equals(peer) ? 1 : 0;
+        }
+        return ofPeer < OPEN_PER_PEER_MAX && open.size() + reserved < OPEN_MAX;
+    }
+
+    boolean isOpen(long key) {
+        for (Open entry : open) {
+            if (entry.key == key) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether no entry is being reassembled, or has been recently. */
+    boolean isIdle(long nowNanos) {
+        expireCompleted(nowNanos);
+        return open.isEmpty() && completed.isEmpty();
+    }
+
     private boolean isCompleted(Message.Fragment fragment, long nowNanos) {
+        expireCompleted(nowNanos);
+        return completed.stream().anyMatch(each -> each.key == fragment.key() && each.version == fragment.version());
+    }
+
+    private void expireCompleted(long nowNanos) {
         while (!completed.isEmpty()
                 && (completed.size() > COMPLETED_MAX || completed.getFirst().untilNanos <= nowNanos)) {
             completed.remove();
         }
-        return completed.stream().anyMatch(each -> each.key == fragment.key() && each.version == fragment.version());
     }
 
     /** Handles an offer. Returns true if the entry is already being reassembled, so that only the rest is needed. */

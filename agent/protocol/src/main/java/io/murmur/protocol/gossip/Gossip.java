@@ -102,10 +102,13 @@ public final class Gossip {
         return known;
     }
 
-    /** Finishes an input: sends the requests for large values that are due, and releases idle components. */
+    /** Finishes an input: sends the requests that are due, and releases idle components. */
     public void finishInput() {
         if (contents != null) {
             contents.sendRequests();
+        }
+        if (repair != null) {
+            repair.sendWaitingRequests();
         }
         releaseIdle();
     }

@@ -44,9 +44,6 @@ public final class Repair {
     /** A delta up to this size is pushed directly, because offering it would cost about as much. */
     private static final int PUSH_BYTES_MAX = 400;
 
-    /** Fragments are requested from another offering peer after 1/{@value} of an interval without progress. */
-    private static final int TIMEOUT_DIVISOR = 4;
-
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Gossip gossip;
@@ -55,8 +52,9 @@ public final class Repair {
     private final RumourQueue rumours;
     private final Watermarks watermarks;
     private final Dissemination dissemination;
-    private @Nullable PendingWants wants;
-    private @Nullable Fragments fragments;
+    /** Null while no request is pending. */
+    private @Nullable EntryRequests requests;
+
     private long intervalNanos = Long.MIN_VALUE;
     private int started;
 
@@ -78,7 +76,7 @@ public final class Repair {
             intervalNanos = local.nowNanos();
             started = 0;
         }
-        if (started++ < (gossip.streaming() ? 1 : settings.repairsPerInterval())) {
+        if (started++ < (gossip.streaming() || hasBacklog() ? 1 : settings.repairsPerInterval())) {
             local.observe(new Event.RepairStarted(peer));
             reply.add(nodes(0, 0, reply.reach()));
         }
@@ -125,6 +123,9 @@ public final class Repair {
                 if (reach == Scope.GROUP && gossip.streaming()) {
                     return; // every subtree differs by what is in flight; the next repair starts at another child
                 }
+                if (hasBacklog()) {
+                    return; // most of what it would find could not be queued
+                }
             }
         }
     }
@@ -153,7 +154,7 @@ public final class Repair {
             if (reach.covers(theirs.key(i))
                     && lacks(theirs.key(i), theirs.version(i), theirs.hash(i))
                     && !inFlight(theirs.version(i), reach)) {
-                request(reply, theirs.key(i), theirs.version(i), 1);
+                requests().request(reply, theirs.key(i), theirs.version(i), 1);
             }
         }
     }
@@ -171,12 +172,11 @@ public final class Repair {
         if (!reply.reach().covers(message.key()) || (find(message.key()) == null && gossip.full())) {
             return;
         }
-        if (fragments != null
-                && fragments.offered(message, reply, local.nowNanos(), settings.intervalNanos() / TIMEOUT_DIVISOR)) {
+        if (requests != null && requests.continues(message, reply)) {
             return;
         }
         boolean requested =
-                request(reply, message.key(), message.version(), local.group() == 0 ? 1 : REQUESTS_IN_GROUP);
+                requests().request(reply, message.key(), message.version(), local.group() == 0 ? 1 : REQUESTS_IN_GROUP);
         if (reply.reach() == Scope.GROUP || !requested) {
             dissemination.offered(message, reply.to(), requested);
         }
@@ -206,12 +206,7 @@ public final class Repair {
         if (mine != null && Long.compareUnsigned(mine.version(), message.version()) > 0) {
             return;
         }
-        Fragments open = fragments;
-        if (open == null) {
-            open = new Fragments();
-            fragments = open;
-        }
-        Fragments.Assembled assembled = open.accept(message, reply, local.nowNanos());
+        Fragments.Assembled assembled = requests().accept(message, reply);
         if (assembled != null) {
             byte[] bytes = assembled.bytes().toArray();
             Entry entry = local.tools().entries().decode(bytes, 0, bytes.length);
@@ -225,18 +220,26 @@ public final class Repair {
 
     /** Expires pending requests and retries stalled reassemblies. Called once per round. */
     void tick() {
-        if (wants != null && wants.allExpired(local.nowNanos())) {
-            wants = null;
+        if (requests != null && !requests.tick()) {
+            requests = null;
         }
-        if (fragments != null) {
-            fragments.retryStalled(local, settings.intervalNanos());
+    }
+
+    /** Sends the requests that have waited for room. Called after each input. */
+    void sendWaitingRequests() {
+        if (requests != null) {
+            requests.sendWaiting();
         }
+    }
+
+    private boolean hasBacklog() {
+        return requests != null && requests.hasWaiting();
     }
 
     /** Returns whether nothing is pending or counted, so that a new instance would behave alike. */
     boolean isIdle() {
         boolean counts = started > 0 && local.nowNanos() - intervalNanos < settings.intervalNanos();
-        return wants == null && fragments == null && !counts;
+        return requests == null && !counts;
     }
 
     /**
@@ -300,19 +303,11 @@ public final class Repair {
         return hops == Spread.HOPS_UNKNOWN ? hops : hops + 1;
     }
 
-    /** Requests an entry. Returns false if enough requests for it are pending, or if the send budget is exhausted. */
-    private boolean request(Reply reply, long key, long version, int peersMax) {
-        PendingWants open = wants;
-        if (open == null) {
-            open = new PendingWants();
-            wants = open;
+    private EntryRequests requests() {
+        if (requests == null) {
+            requests = new EntryRequests(local, settings.intervalNanos());
         }
-        boolean sends = local.limiter().hasBudget()
-                && open.open(key, version, peersMax, local.nowNanos(), settings.intervalNanos() / 2);
-        if (sends) {
-            reply.add(new Message.Want(key, 0));
-        }
-        return sends;
+        return requests;
     }
 
     private boolean lacks(long key, long version, long hash) {

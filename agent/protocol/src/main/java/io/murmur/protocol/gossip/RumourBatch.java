@@ -17,7 +17,8 @@ final class RumourBatch {
     private RumourBatch() {}
 
     /**
-     * Returns how many rumours fit in {@code datagrams}. Deferred seals are not counted: one signature covers
+     * Returns how many rumours fit in {@code datagrams}. A fresh one counts in full even if it is only offered, because
+     * the peer will request it. Deferred seals are not counted: one signature covers
      * more entries in a larger batch, which saves more than the extra datagrams cost.
      */
     static int size(RumourQueue rumours, int datagrams, AgentContext local) {
@@ -27,7 +28,7 @@ final class RumourBatch {
             int bytes = PUSH_BYTES
                     + rumour.entry.knownLength()
                     + (local.context(rumour.entry) == null ? 0 : CreationContext.BYTES);
-            remaining -= rumour.roundsSent == 0 && bytes < CAPACITY ? bytes : OFFER_BYTES;
+            remaining -= rumour.roundsSent == 0 ? bytes : OFFER_BYTES;
             if (remaining < 0 && count > 0) {
                 break;
             }

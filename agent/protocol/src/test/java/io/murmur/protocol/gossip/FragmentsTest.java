@@ -58,6 +58,18 @@ class FragmentsTest {
         assertEquals(List.of(), requested());
     }
 
+    @Test
+    void aPeerThatStallsItsEntriesDoesNotDelayThoseOfOthers() {
+        for (int i = 0; i < 200; i++) {
+            rig.receive(4, fragment(rig.entry(4, "stalled" + i, "x".repeat(2_000), 1_000), 0));
+        }
+        rig.sent();
+        rig.receive(1, new Message.Offer(old.key().prefix(), old.version(), old.owner()));
+        assertEquals(List.of(0), requested());
+        receiveAll(old);
+        assertEquals(old, rig.agent().state().get(old.key()));
+    }
+
     /** Peers no longer send the rest of the older version. */
     @Test
     void aNewerVersionRestartsReassembly() {

@@ -174,7 +174,7 @@ class HostilePeerTest {
             rig.host().takeEvents();
         }
         long bytes = rig.footprint();
-        assertTrue(bytes <= 600_000, bytes + " bytes");
+        assertTrue(bytes <= 2_000_000, bytes + " bytes");
     }
 
     @Test
