@@ -37,14 +37,14 @@ final class QuietAllocationTest {
     void anExchangeThatFindsNothingNew() {
         Settings awake = rareProbes(usual.with(usual.gossip().withFanout(3).withQuiet(2 * ROUNDS, SECOND)));
 
-        assertAllocates(16, plan(awake, null), counters -> counters.events(EventKind.EXCHANGE_ENDED), 2);
+        assertAllocates(8, plan(awake, null), counters -> counters.events(EventKind.EXCHANGE_ENDED), 2);
     }
 
     @Test
     void aProbeThatIsAcknowledged() {
         Plan plan = plan(rareGossip(usual), null).withStart(Plan.Start.AT_REST);
 
-        assertAllocates(180, plan, counters -> counters.events(EventKind.PROBE_ENDED), 2);
+        assertAllocates(160, plan, counters -> counters.events(EventKind.PROBE_ENDED), 2);
     }
 
     @Test
@@ -53,7 +53,7 @@ final class QuietAllocationTest {
                 Map.of("reportNanos", 100 * SECOND, "vanishedNanos", 500 * SECOND, "orphanNanos", 1_000 * SECOND);
         Plan plan = treeAtRest(tree.with(with(tree.formation(), rare)));
 
-        assertAllocates(650, plan, counters -> counters.sent(Family.ELECTION) / 2, 2);
+        assertAllocates(580, plan, counters -> counters.sent(Family.ELECTION) / 2, 2);
     }
 
     @Test
@@ -62,7 +62,7 @@ final class QuietAllocationTest {
         Plan plan = treeAtRest(with(tree, Map.of("election", with(tree.election(), rare))));
 
         // A datagram is counted by its first message, and most reports follow one of the legacy detector.
-        assertAllocates(1_100, plan, counters -> counters.sent(Family.TREE) + counters.sent(Family.LEGACY), 1);
+        assertAllocates(950, plan, counters -> counters.sent(Family.TREE) + counters.sent(Family.LEGACY), 1);
     }
 
     /** Asserts the mean bytes of an operation, and that the operations account for most datagrams. */
