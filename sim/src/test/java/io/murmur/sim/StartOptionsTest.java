@@ -62,6 +62,19 @@ class StartOptionsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --bootstrap seeds                                        | 25
+            --bootstrap seeds --with workload.from=9,workload.to=9   | 9
+            --bootstrap seeds --topology hierarchical                | 165
+            --topology hierarchical --with settings.groupMax=8       | 165
+            --topology hierarchical --with settings.groupMax=64      | 15
+            """)
+    void theUpdateWaitsUntilTheSwarmHasFormed(String options, int writeRound) throws IOException {
+        JsonNode settings = json("--agents 40 " + options).path("settings");
+        assertEquals(writeRound, settings.path("workload").path("from").asInt());
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "--topology flat, swarm starts wide awake, resting",
         "--bootstrap resting, swarm starts at rest, known",

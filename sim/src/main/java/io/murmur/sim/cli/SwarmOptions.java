@@ -276,7 +276,9 @@ final class SwarmOptions {
                 timing == null ? TimingKind.LOCKSTEP : timing,
                 loss == null ? 0 : loss);
         boolean rests = word(Bootstrap.RESTING).equals(overrides().get("bootstrap")); // which needs more rounds
-        return shaped(ScenarioReader.override(rests ? update.withBootstrap(Bootstrap.RESTING) : update, overrides()));
+        Scenario shaped =
+                shaped(ScenarioReader.override(rests ? update.withBootstrap(Bootstrap.RESTING) : update, overrides()));
+        return overrides().containsKey("workload.from") ? shaped : shaped.afterForming();
     }
 
     /** Applies the options for the bootstrap, the topology, pair keys and liars. */

@@ -150,6 +150,12 @@ public record Plan(
         return agents <= ELECTED_AGENTS_MAX && hierarchy.formation().groupMax() >= GroupLayout.MEMBERS;
     }
 
+    /** Returns whether a tree's initial groups need not split. */
+    public static boolean startsWithinBounds(int agents, HierarchySettings hierarchy) {
+        return hierarchy.formation().groupMax()
+                >= Math.ceilDiv(agents, GroupLayout.of(agents).groups());
+    }
+
     /** Returns the pair keys of some consecutive agents, or null if agents use none. */
     @Nullable
     PairKeys pairKeys(int first, int count) {

@@ -7,6 +7,7 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.SendBudget;
+import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.liar.Behaviour;
@@ -59,6 +60,10 @@ public record Scenario(
     private static final int SETTLE_ROUNDS = 15;
     /** Rounds that an update may need in addition if it has to wake the swarm. */
     private static final int WAKE_ROUNDS = 15;
+    /** The rounds that a flat swarm gets to join through its seeds. */
+    private static final int JOIN_ROUNDS = 25;
+    /** The rounds that a tree gets to form. */
+    private static final int FORM_ROUNDS = 150;
     /** The interval between state comparisons when updates spread along a tree. */
     private static final long QUIET_NANOS = 8_000_000_000L;
 
@@ -291,6 +296,17 @@ public record Scenario(
         copy.bootstrap = kind;
         copy.roundsMax += kind == Bootstrap.RESTING && bootstrap != kind ? WAKE_ROUNDS : 0;
         copy.topology = kind == Bootstrap.ELECTED ? Topology.HIERARCHICAL : topology;
+        return copy.build();
+    }
+
+    /** Returns a copy whose writes wait until a swarm has joined through its seeds, or has split its groups to size. */
+    public Scenario afterForming() {
+        HierarchySettings tree = hierarchy();
+        boolean splits = tree != null && !Plan.startsWithinBounds(agents, tree);
+        int rounds = bootstrap != Bootstrap.SEEDS && !splits ? 0 : tree == null ? JOIN_ROUNDS : FORM_ROUNDS;
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.roundsMax = roundsMax + rounds;
+        copy.workload = workload.delayedBy(rounds);
         return copy.build();
     }
 
