@@ -280,6 +280,19 @@ class ArchiveTest(WorkspaceTest):
         self.assertEqual({"murmur.jar", "agent.aot"}, jars_and_caches(plain.pid))
         self.assertEqual({"murmur.jar", "ledger.jar", "ledger.aot"}, jars_and_caches(self.ada.pid))
 
+    def test_it_runs_from_a_path_with_a_space_and_with_any_collector(self) -> None:
+        run("cp", "--archive", "--link", "murmur", "my programs")
+        launcher = self.work / "my programs/bin/murmur"
+        self.assertIn("murmur", run(launcher, "--version"))
+        plain = {"MURMUR_SECURITY_KEYS": swarm_key()}
+        for settings in plain, plain | {"MURMUR_LEDGER_BIND": "127.0.0.1:18968"}:
+            for collector in "G1", "Serial", "Parallel":
+                env = settings | {"MURMUR_JAVA_OPTS": f"-XX:+Use{collector}GC"}
+                run(launcher, "agent", "--check-config", "--data-dir", "unused", env=env)
+
+    def test_the_simulator_runs_in_a_small_heap(self) -> None:
+        run(self.launcher, "sim", "--agents", "10", env={"MURMUR_JAVA_OPTS": "-Xmx64m"})
+
     def test_a_ledger_is_configured_through_a_pipe(self) -> None:
         settings = '{store: {dataDir: piped}, ledger: {bind: "127.0.0.1:18968", machines: [absent.jar]}}'
         message = run(self.launcher, "agent", "--check-config", "--config", "/dev/stdin", stdin=settings, code=2)
