@@ -64,7 +64,7 @@ class StartOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --bootstrap seeds                                        | 25
-            --bootstrap seeds --with workload.from=9,workload.to=9   | 9
+            --bootstrap seeds --with workload.from=5,workload.to=5   | 5
             --bootstrap seeds --topology hierarchical                | 165
             --topology hierarchical --with settings.groupMax=8       | 165
             --topology hierarchical --with settings.groupMax=64      | 15
