@@ -24,6 +24,14 @@ public interface Host {
      */
     void schedule(long delayNanos, long token);
 
+    /**
+     * Returns how long the current input has waited for the agent, since its timer was due or its datagram arrived. A
+     * host that cannot tell returns an upper bound.
+     */
+    default long lagNanos() {
+        return 0;
+    }
+
     /** Returns the content with this hash, or null if it is not stored. The host stores large values. */
     default @Nullable Bytes content(Hash content) {
         return null;
