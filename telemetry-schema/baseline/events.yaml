@@ -3,7 +3,7 @@ events:
   - name: murmur.agent.state_change
     stability: development
     requirement_level: recommended
-    brief: The agent entered another stage of its life.
+    brief: The agent's lifecycle state changed.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.agent.state
@@ -11,7 +11,7 @@ events:
   - name: murmur.agent.refutation
     stability: development
     requirement_level: recommended
-    brief: The agent refuted a claim against it by raising its incarnation.
+    brief: The agent incremented its incarnation to refute a report that it was suspect or dead.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.agent.incarnation
@@ -19,7 +19,7 @@ events:
   - name: murmur.agent.twin
     stability: development
     requirement_level: recommended
-    brief: "Another agent speaks with the agent's key, or does so no more."
+    brief: Another agent with the same identity key appeared or disappeared.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.twin.state
@@ -27,7 +27,7 @@ events:
   - name: murmur.agent.awareness_change
     stability: development
     requirement_level: recommended
-    brief: The agent finds itself slower or faster than before.
+    brief: The agent's local health score changed.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.agent.awareness.score
@@ -35,7 +35,7 @@ events:
   - name: murmur.swarm.pattern
     stability: development
     requirement_level: recommended
-    brief: Agents of the swarm were seen to do something together.
+    brief: The agent detected a pattern of collective behaviour in the swarm.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.pattern.kind
@@ -48,7 +48,7 @@ events:
   - name: murmur.member.state_change
     stability: development
     requirement_level: recommended
-    brief: What is believed of a member changed.
+    brief: A member's state changed.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.peer.id
@@ -59,11 +59,11 @@ events:
         requirement_level: required
       - ref: murmur.member.previous_state
         requirement_level:
-          conditionally_required: If the member was known before.
+          conditionally_required: If the member was already known.
   - name: murmur.member.removal
     stability: development
     requirement_level: recommended
-    brief: A member that had been gone for long was forgotten.
+    brief: A dead or departed member was removed from the roster.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.peer.id
@@ -73,7 +73,7 @@ events:
   - name: murmur.leader.election
     stability: development
     requirement_level: recommended
-    brief: The agent was elected the leader of a group.
+    brief: The agent was elected leader of a group.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
@@ -85,7 +85,7 @@ events:
   - name: murmur.leader.resignation
     stability: development
     requirement_level: recommended
-    brief: The agent leads a group no more.
+    brief: The agent stepped down as the leader of a group.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
@@ -99,7 +99,7 @@ events:
   - name: murmur.group.change
     stability: development
     requirement_level: recommended
-    brief: The agent is a member of another group.
+    brief: The agent moved to another group.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
@@ -108,11 +108,11 @@ events:
         requirement_level: required
       - ref: murmur.group.previous_id
         requirement_level:
-          conditionally_required: If it was a member of one.
+          conditionally_required: If the agent had a group.
   - name: murmur.group.division
     stability: development
     requirement_level: recommended
-    brief: The agent divided the group that it leads in two.
+    brief: The agent split the group that it leads in two.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
@@ -124,7 +124,7 @@ events:
   - name: murmur.group.merger
     stability: development
     requirement_level: recommended
-    brief: "The agent had the group that it leads, named as the previous one, join another."
+    brief: The agent merged the group that it leads (the previous group) into another.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
@@ -136,7 +136,7 @@ events:
   - name: murmur.group.loss
     stability: development
     requirement_level: recommended
-    brief: A group of the unit that the agent leads has not been heard of for long.
+    brief: A group in the unit that the agent leads timed out.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
@@ -146,10 +146,32 @@ events:
   - name: murmur.group.abandonment
     stability: development
     requirement_level: recommended
-    brief: "The unit above what the agent leads found no leader for so long that the agent gave it up."
+    brief: The agent abandoned its parent unit, which did not elect a leader in time.
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.group.id
         requirement_level: required
       - ref: murmur.group.level
+        requirement_level: required
+  - name: murmur.group.dissolution
+    stability: development
+    requirement_level: recommended
+    brief: "The agent dissolved the top unit that it leads, which had a single group."
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.group.id
+        requirement_level: required
+      - ref: murmur.group.level
+        requirement_level: required
+  - name: murmur.leader.generation
+    stability: development
+    requirement_level: recommended
+    brief: The agent began a generation as the swarm's leader.
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.group.id
+        requirement_level: required
+      - ref: murmur.group.level
+        requirement_level: required
+      - ref: murmur.swarm.generation
         requirement_level: required

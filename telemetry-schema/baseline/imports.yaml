@@ -1,6 +1,6 @@
 file_format: definition/2
 imports:
-  # What our signals and resources borrow from OpenTelemetry's own registry, and those that are imported below tell.
+  # OpenTelemetry's attributes that our signals and resources, or the imports below, use.
   attribute_groups:
     - registry.client
     - registry.error
@@ -16,7 +16,7 @@ imports:
     - registry.url
     - registry.user_agent
     - registry.user_agent.os
-  # What every process tells of itself: the JVM, the SDK's own work, and the agent's API.
+  # Process metrics: the JVM, the SDK itself and the agent's API.
   metrics:
     - http.server.request.duration
     - jvm.class.*
@@ -42,5 +42,5 @@ imports:
     - otel.sdk.span.live
     - otel.sdk.span.started
   spans: [span.http.server]
-  # What every resource says beside who the agent is.
+  # Entities that every resource has in addition to the agent.
   entities: [service, service.instance, telemetry.sdk]

@@ -13,12 +13,12 @@ metrics:
         requirement_level: required
       - ref: error.type
         requirement_level:
-          conditionally_required: If the datagram was not sent or was dropped before it was read.
+          conditionally_required: If the datagram was not sent, or was dropped before it was read.
         examples: ["unknown_key", "replayed"]
   - name: murmur.network.io
     stability: development
     requirement_level: recommended
-    brief: Bytes of the datagrams sent or received.
+    brief: Number of bytes sent or received in datagrams.
     instrument: counter
     unit: "By"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [network.io.direction]}}}
@@ -29,7 +29,7 @@ metrics:
   - name: murmur.network.throttles
     stability: development
     requirement_level: recommended
-    brief: Number of datagrams left unsent to keep the agent's bound.
+    brief: Number of datagrams held back by the agent's rate limit.
     instrument: counter
     unit: "{datagram}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -37,7 +37,7 @@ metrics:
   - name: murmur.wire.refusals
     stability: development
     requirement_level: recommended
-    brief: Number of received datagrams that are not of this protocol.
+    brief: Number of received datagrams rejected as malformed or of an unsupported protocol version.
     instrument: counter
     unit: "{datagram}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -49,7 +49,7 @@ metrics:
   - name: murmur.gossip.rounds
     stability: development
     requirement_level: recommended
-    brief: Number of gossip rounds begun.
+    brief: Number of gossip rounds started.
     instrument: counter
     unit: "{round}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -65,7 +65,7 @@ metrics:
   - name: murmur.gossip.news
     stability: development
     requirement_level: recommended
-    brief: Number of entries passed on in gossip rounds.
+    brief: Number of entries forwarded in gossip rounds.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -73,7 +73,7 @@ metrics:
   - name: murmur.gossip.exchanges
     stability: development
     requirement_level: recommended
-    brief: Number of exchanges that the agent opened.
+    brief: Number of digest exchanges that the agent initiated.
     instrument: counter
     unit: "{exchange}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.exchange.outcome]}}}
@@ -84,7 +84,7 @@ metrics:
   - name: murmur.gossip.exchange.duration
     stability: development
     requirement_level: recommended
-    brief: Duration of the exchanges that the agent opened, from its digest to the peer's answer.
+    brief: Duration of the exchanges that the agent initiated, from sending the digest to receiving the response.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}}
@@ -95,7 +95,7 @@ metrics:
   - name: murmur.gossip.answers
     stability: development
     requirement_level: recommended
-    brief: Number of exchanges that the agent answered.
+    brief: Number of digest exchanges that the agent responded to.
     instrument: counter
     unit: "{exchange}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -106,7 +106,7 @@ metrics:
   - name: murmur.gossip.repairs
     stability: development
     requirement_level: recommended
-    brief: Number of descents of the Merkle tries begun to find what differs from a peer.
+    brief: Number of anti-entropy repairs started; each compares Merkle tries with a peer.
     instrument: counter
     unit: "{repair}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -114,7 +114,7 @@ metrics:
   - name: murmur.gossip.propagation.delay
     stability: development
     requirement_level: recommended
-    brief: Time from the writing of an entry, by its version, to its application at this agent.
+    brief: Time from an entry's version timestamp until this agent applied it.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {bounds: [0.1, 1, 10, 60]}}}
@@ -122,7 +122,7 @@ metrics:
   - name: murmur.gossip.propagation.hops
     stability: development
     requirement_level: recommended
-    brief: Number of agents that an applied entry passed since its writer.
+    brief: Number of hops that an applied entry travelled from its writer.
     instrument: histogram
     unit: "{hop}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -130,7 +130,7 @@ metrics:
   - name: murmur.state.writes
     stability: development
     requirement_level: recommended
-    brief: Number of writes asked for by the agent's application.
+    brief: Number of writes requested by the agent's application.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -138,12 +138,12 @@ metrics:
     attributes:
       - ref: error.type
         requirement_level:
-          conditionally_required: If the write was refused.
+          conditionally_required: If the write was rejected.
         examples: ["busy", "value_size"]
   - name: murmur.state.merges
     stability: development
     requirement_level: recommended
-    brief: Number of received entries.
+    brief: Number of entries received from peers.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.state.merge.outcome], only: [forged, full]}}}
@@ -154,7 +154,7 @@ metrics:
   - name: murmur.state.collections
     stability: development
     requirement_level: recommended
-    brief: Number of collections of tombstones.
+    brief: Number of tombstone collections.
     instrument: counter
     unit: "{collection}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -162,7 +162,7 @@ metrics:
   - name: murmur.state.collected
     stability: development
     requirement_level: recommended
-    brief: Number of tombstones dropped.
+    brief: Number of tombstones collected.
     instrument: counter
     unit: "{tombstone}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -170,7 +170,7 @@ metrics:
   - name: murmur.state.size
     stability: development
     requirement_level: recommended
-    brief: Number of entries in the replicated state, tombstones included.
+    brief: Number of entries in the replicated state, including tombstones.
     instrument: updowncounter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -178,7 +178,7 @@ metrics:
   - name: murmur.state.usage
     stability: development
     requirement_level: recommended
-    brief: Bytes of the entries in the replicated state.
+    brief: Total size of the entries in the replicated state.
     instrument: updowncounter
     unit: "By"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -186,7 +186,7 @@ metrics:
   - name: murmur.content.fetches
     stability: development
     requirement_level: recommended
-    brief: Number of contents that the agent asked for and received or gave up on.
+    brief: Number of finished fetches of large values, successful or not.
     instrument: counter
     unit: "{content}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -197,7 +197,7 @@ metrics:
   - name: murmur.content.io
     stability: development
     requirement_level: recommended
-    brief: Bytes of the contents fetched.
+    brief: Total size of the large values fetched.
     instrument: counter
     unit: "By"
     annotations: {code_generation: {metric_value_type: int}}
@@ -205,7 +205,7 @@ metrics:
   - name: murmur.probe.duration
     stability: development
     requirement_level: recommended
-    brief: Duration of the probes of the failure detector.
+    brief: Duration of failure detector probes.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}}
@@ -216,7 +216,7 @@ metrics:
   - name: murmur.probes
     stability: development
     requirement_level: recommended
-    brief: Number of probes of the failure detector that are over.
+    brief: Number of completed failure detector probes.
     instrument: counter
     unit: "{probe}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -227,7 +227,7 @@ metrics:
   - name: murmur.membership.size
     stability: development
     requirement_level: recommended
-    brief: Number of members that the agent knows, itself included.
+    brief: Number of members known to the agent, including itself.
     instrument: updowncounter
     unit: "{member}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.member.state, murmur.group.id]}}}
@@ -240,7 +240,7 @@ metrics:
   - name: murmur.member.dead
     stability: development
     requirement_level: recommended
-    brief: "Each dead member, told by its group's leader and by the three live members with the least ids; at most ten."
+    brief: One series per dead member, up to ten. Reported by the group's leader and by the three live members with the lowest IDs.
     instrument: gauge
     unit: "{member}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.peer.id, murmur.peer.name, murmur.peer.zone]}}}
@@ -252,10 +252,37 @@ metrics:
         requirement_level: required
       - ref: murmur.peer.zone
         requirement_level: required
+  - name: murmur.member.faulty
+    stability: development
+    requirement_level: recommended
+    brief: One series for each member that has provably broken the protocol within the last hour, up to three. Needs envelope version 3.
+    instrument: gauge
+    unit: "{member}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.peer.id, murmur.peer.name, murmur.peer.zone]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.peer.id
+        requirement_level: required
+      - ref: murmur.peer.name
+        requirement_level: required
+      - ref: murmur.peer.zone
+        requirement_level: required
+  - name: murmur.trust.refusals
+    stability: development
+    requirement_level: recommended
+    brief: "Number of messages and claims refused because their sender is not admitted, or did not prove them. In the basic set, a series appears with its first refusal."
+    instrument: counter
+    unit: "{refusal}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [error.type]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: error.type
+        requirement_level: required
+        examples: ["impersonation", "revoked"]
   - name: murmur.membership.changes
     stability: development
     requirement_level: recommended
-    brief: Number of changes in what is believed of members.
+    brief: Number of member state changes.
     instrument: counter
     unit: "{change}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -266,7 +293,7 @@ metrics:
   - name: murmur.membership.removals
     stability: development
     requirement_level: recommended
-    brief: Number of members forgotten after they had been gone for long.
+    brief: Number of dead or departed members removed from the roster.
     instrument: counter
     unit: "{member}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -274,7 +301,7 @@ metrics:
   - name: murmur.membership.refutations
     stability: development
     requirement_level: recommended
-    brief: Number of claims against the agent that it refuted.
+    brief: Number of times the agent refuted a report that it was suspect or dead.
     instrument: counter
     unit: "{refutation}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -282,7 +309,7 @@ metrics:
   - name: murmur.agent.twins
     stability: development
     requirement_level: recommended
-    brief: "Number of times that another agent was noticed to speak with the agent's key."
+    brief: Number of times the agent detected another agent with its identity key.
     instrument: counter
     unit: "{agent}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -290,7 +317,7 @@ metrics:
   - name: murmur.agent.transitions
     stability: development
     requirement_level: recommended
-    brief: Number of changes of the stage of the agent's life.
+    brief: Number of changes of the agent's lifecycle state.
     instrument: counter
     unit: "{transition}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -301,7 +328,7 @@ metrics:
   - name: murmur.agent.awareness.changes
     stability: development
     requirement_level: recommended
-    brief: Number of changes in how slow the agent finds itself.
+    brief: Number of changes of the agent's local health score.
     instrument: counter
     unit: "{change}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -309,7 +336,7 @@ metrics:
   - name: murmur.agent.awareness.score
     stability: development
     requirement_level: recommended
-    brief: How slow the agent finds itself, 0 being healthy.
+    brief: The agent's local health score; 0 is healthy, higher is slower.
     instrument: gauge
     unit: "{step}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -317,7 +344,7 @@ metrics:
   - name: murmur.agent.troubles
     stability: development
     requirement_level: recommended
-    brief: Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start.
+    brief: Whether the agent has the trouble (health problem), as 1 or 0. Reported from startup, except where the trouble states otherwise.
     instrument: gauge
     unit: "{trouble}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.agent.trouble]}}}
@@ -328,7 +355,7 @@ metrics:
   - name: murmur.clock.changes
     stability: development
     requirement_level: recommended
-    brief: "Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again."
+    brief: "Number of clock events: the machine was suspended, the clock was stepped, or the skew left or re-entered its limit."
     instrument: counter
     unit: "{change}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -339,7 +366,7 @@ metrics:
   - name: murmur.clock.difference
     stability: development
     requirement_level: recommended
-    brief: "How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them."
+    brief: Clock skew from the other members, positive if the agent is ahead; 0 while the skew is within the limit.
     instrument: gauge
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
@@ -347,7 +374,7 @@ metrics:
   - name: murmur.election.steps
     stability: development
     requirement_level: recommended
-    brief: Number of steps in elections that the agent took or learnt of.
+    brief: Number of election steps that the agent took or observed.
     instrument: counter
     unit: "{step}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -358,7 +385,7 @@ metrics:
   - name: murmur.election.duration
     stability: development
     requirement_level: recommended
-    brief: "Duration of the elections that the agent won, from its candidacy."
+    brief: Duration of the elections that the agent won, from the start of its candidacy.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}}
@@ -369,7 +396,7 @@ metrics:
   - name: murmur.group.leaders
     stability: development
     requirement_level: recommended
-    brief: "Number of leaders with a valid lease that the agent knows in its group, 0 or 1."
+    brief: Whether the agent knows a leader of its group with a valid lease, as 1 or 0.
     instrument: gauge
     unit: "{leader}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.group.id]}}}
@@ -380,7 +407,7 @@ metrics:
   - name: murmur.leader.term
     stability: development
     requirement_level: recommended
-    brief: The term in which the agent leads a group; told only while it does.
+    brief: The term in which the agent leads a group. Reported only while it is the leader.
     instrument: gauge
     unit: "{term}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.group.id, murmur.group.level]}}}
@@ -393,7 +420,7 @@ metrics:
   - name: murmur.leader.resignations
     stability: development
     requirement_level: recommended
-    brief: Number of times that the agent stepped down as a leader.
+    brief: Number of times the agent stepped down as a leader.
     instrument: counter
     unit: "{resignation}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -404,7 +431,7 @@ metrics:
   - name: murmur.hierarchy.changes
     stability: development
     requirement_level: recommended
-    brief: Number of changes of the tree that the agent made or learnt of.
+    brief: Number of changes to the tree that the agent made or observed.
     instrument: counter
     unit: "{change}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -415,7 +442,7 @@ metrics:
   - name: murmur.hierarchy.refusals
     stability: development
     requirement_level: recommended
-    brief: Number of received messages of the hierarchy that changed nothing.
+    brief: Number of received tree protocol messages that were rejected or ignored.
     instrument: counter
     unit: "{message}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -429,7 +456,7 @@ metrics:
   - name: murmur.hierarchy.counts
     stability: development
     requirement_level: recommended
-    brief: Number of times that the agent had the swarm counted.
+    brief: Number of swarm counts that the agent requested.
     instrument: counter
     unit: "{count}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -437,10 +464,100 @@ metrics:
     attributes:
       - ref: murmur.count.outcome
         requirement_level: required
+  - name: murmur.hierarchy.lost_groups
+    stability: development
+    requirement_level: recommended
+    brief: Number of lost groups and units in the whole swarm. Reported only while there are any.
+    instrument: gauge
+    unit: "{group}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.swarm.legacy
+    stability: development
+    requirement_level: recommended
+    brief: "One series, with the value 1, for each kind of legacy agent that the swarm has."
+    instrument: gauge
+    unit: "{kind}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.legacy.kind]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.legacy.kind
+        requirement_level: required
+  - name: murmur.gathers
+    stability: development
+    requirement_level: recommended
+    brief: "Number of gathers that the agent started. In the basic set, a series appears with its first gather."
+    instrument: counter
+    unit: "{gather}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.gather.outcome]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.outcome
+        requirement_level: required
+  - name: murmur.gather.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the gathers that the agent started.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.kind
+        requirement_level: required
+  - name: murmur.lookups
+    stability: development
+    requirement_level: recommended
+    brief: "Number of service lookups that went to the index, each of which starts a subscription."
+    instrument: counter
+    unit: "{lookup}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.lookup.outcome
+        requirement_level: required
+  - name: murmur.lookup.duration
+    stability: development
+    requirement_level: recommended
+    brief: Time from subscribing to a service until the index's first answer.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+  - name: murmur.subscription.changes
+    stability: development
+    requirement_level: recommended
+    brief: "Number of changes of subscriptions to services, after their first answer."
+    instrument: counter
+    unit: "{change}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.subscription.change
+        requirement_level: required
+  - name: murmur.facts
+    stability: development
+    requirement_level: recommended
+    brief: Number of facts that the agent dropped or rewrote.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.fact.action
+        requirement_level: required
+  - name: murmur.owner.expirations
+    stability: development
+    requirement_level: recommended
+    brief: Number of owners of expiring keys that the agent declared gone for the whole swarm.
+    instrument: counter
+    unit: "{agent}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
   - name: murmur.multicast.jobs
     stability: development
     requirement_level: recommended
-    brief: Number of received datagrams that have the agent carry entries on.
+    brief: Number of received datagrams with entries for the agent to forward.
     instrument: counter
     unit: "{datagram}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -448,7 +565,7 @@ metrics:
   - name: murmur.multicast.entries
     stability: development
     requirement_level: recommended
-    brief: Number of entries that the agent was to carry on.
+    brief: Number of entries that the agent received to forward.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -456,7 +573,7 @@ metrics:
   - name: murmur.multicast.abandonments
     stability: development
     requirement_level: recommended
-    brief: Number of entries given up on for one receiver since nobody answered or there was no room.
+    brief: Number of entries abandoned for a receiver, because it did not respond or the queue was full.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -464,7 +581,7 @@ metrics:
   - name: murmur.multicast.announcements
     stability: development
     requirement_level: recommended
-    brief: Number of offers of new entries to mates.
+    brief: Number of announcements of new entries to group members.
     instrument: counter
     unit: "{offer}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -472,7 +589,7 @@ metrics:
   - name: murmur.trace.contexts
     stability: development
     requirement_level: recommended
-    brief: Number of trace contexts that came with an entry that was news or with a write.
+    brief: Number of trace contexts that arrived with a new entry or a write.
     instrument: counter
     unit: "{context}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -483,7 +600,7 @@ metrics:
   - name: murmur.question.open
     stability: development
     requirement_level: recommended
-    brief: Number of questions without a result that the agent knows.
+    brief: Number of open questions known to the agent.
     instrument: gauge
     unit: "{question}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.question.state]}}}
@@ -494,7 +611,7 @@ metrics:
   - name: murmur.question.results
     stability: development
     requirement_level: recommended
-    brief: Number of questions that ended.
+    brief: Number of questions closed.
     instrument: counter
     unit: "{question}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.question.outcome]}}}
@@ -505,7 +622,7 @@ metrics:
   - name: murmur.question.votes
     stability: development
     requirement_level: recommended
-    brief: Number of questions that the agent answered as a voter.
+    brief: Number of questions on which the agent voted.
     instrument: counter
     unit: "{question}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -513,15 +630,26 @@ metrics:
   - name: murmur.decision.failed_rounds
     stability: development
     requirement_level: recommended
-    brief: "Number of rounds in which the voters did not agree, as far as the agent took part."
+    brief: Number of consensus rounds that the agent took part in and that ended without agreement.
     instrument: counter
     unit: "{round}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.decision.countersignatures
+    stability: development
+    requirement_level: recommended
+    brief: Number of post-quantum countersignatures that the agent made or checked.
+    instrument: counter
+    unit: "{signature}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.countersignature.step]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.countersignature.step
+        requirement_level: required
   - name: murmur.decision.duration
     stability: development
     requirement_level: recommended
-    brief: "Duration of the agreements on a block of results, from the voter's first step."
+    brief: Duration of consensus on a block of results, from the voter's first step.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}}
@@ -529,7 +657,7 @@ metrics:
   - name: murmur.decision.contradictions
     stability: development
     requirement_level: recommended
-    brief: "Number of times that a voter was found to have signed two things that exclude each other."
+    brief: Number of equivocations detected, in which a voter signed two conflicting messages.
     instrument: counter
     unit: "{contradiction}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -537,7 +665,7 @@ metrics:
   - name: murmur.decision.refusals
     stability: development
     requirement_level: recommended
-    brief: Number of received messages about decisions that changed nothing.
+    brief: Number of received voting messages that were rejected or ignored.
     instrument: counter
     unit: "{message}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -549,7 +677,7 @@ metrics:
   - name: murmur.service.instances
     stability: development
     requirement_level: recommended
-    brief: Number of services beside the agent; only told if it has any.
+    brief: Number of services registered with the agent. Reported only if it has any.
     instrument: gauge
     unit: "{service}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.service.health]}}}
@@ -560,7 +688,7 @@ metrics:
   - name: murmur.handler.runs
     stability: development
     requirement_level: recommended
-    brief: Number of commands that the agent's handlers were to run; only told if it has handlers.
+    brief: Number of handler commands triggered. Reported only if the agent has handlers.
     instrument: counter
     unit: "{run}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.handler.outcome]}}}
@@ -568,10 +696,132 @@ metrics:
     attributes:
       - ref: murmur.handler.outcome
         requirement_level: required
+  - name: murmur.handler.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of handlers' commands, excluding their time in the queue."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.handler.trigger
+        requirement_level: required
+  - name: murmur.check.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the health checks of the agent's services.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.check.kind
+        requirement_level: required
+      - ref: murmur.service.health
+        requirement_level: required
+  - name: murmur.query.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of the queries that the agent sent, until the last response or the timeout."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.outcome
+        requirement_level: required
+  - name: murmur.query.response.duration
+    stability: development
+    requirement_level: recommended
+    brief: Time from receiving a query to responding to it.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.responder
+        requirement_level: required
+  - name: murmur.lock.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of operations on locks, including the wait for other holders."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.lock.operation
+        requirement_level: required
+      - ref: murmur.lock.outcome
+        requirement_level: required
+  - name: murmur.keyring.change.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the changes of the swarm's keys that were requested at the agent.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.keyring.step
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the change was rejected.
+  - name: murmur.aggregate.duration
+    stability: development
+    requirement_level: recommended
+    brief: Duration of the operations on aggregates that were requested at the agent.
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.aggregate.operation
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the request was `refused` or `failed`, or its answer was `partial`.
+  - name: murmur.merging.changes
+    stability: development
+    requirement_level: recommended
+    brief: Number of changes to counters, sets, maps, maxima and minima that were requested at the agent.
+    instrument: counter
+    unit: "{change}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.merging.kind
+        requirement_level: required
+      - ref: murmur.merging.outcome
+        requirement_level: required
+  - name: murmur.census.results
+    stability: development
+    requirement_level: recommended
+    brief: Number of censuses that closed while the agent followed them.
+    instrument: counter
+    unit: "{census}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.census.outcome
+        requirement_level: required
+  - name: murmur.census.rejections
+    stability: development
+    requirement_level: recommended
+    brief: Number of messages and entries of censuses that the agent rejected.
+    instrument: counter
+    unit: "{message}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.census.rejection
+        requirement_level: required
   - name: murmur.dns.answers
     stability: development
     requirement_level: recommended
-    brief: Number of questions of DNS that the agent answered; only told if `dns.bind` is set.
+    brief: Number of DNS queries that the agent responded to. Reported only if `dns.bind` is set.
     instrument: counter
     unit: "{answer}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.dns.outcome]}}}
@@ -582,7 +832,7 @@ metrics:
   - name: murmur.swarm.patterns
     stability: development
     requirement_level: recommended
-    brief: Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are.
+    brief: Number of patterns that the agent detects in the swarm. Reported only for kinds that are present.
     instrument: gauge
     unit: "{pattern}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.pattern.kind]}}}
@@ -593,7 +843,7 @@ metrics:
   - name: murmur.passport.remaining
     stability: development
     requirement_level: recommended
-    brief: "For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set."
+    brief: Time until the agent's passport (signed identity) expires, or 0 without a valid one. Reported only if `security.passport` is set.
     instrument: gauge
     unit: "s"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -606,10 +856,18 @@ metrics:
     unit: "{voter}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.voter.penalty
+    stability: development
+    requirement_level: recommended
+    brief: "The share of this voter's weight that its scores put at risk, before the bound on deductions. Reported only under a weight rule with factors."
+    instrument: gauge
+    unit: "1"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
   - name: murmur.agent.voter
     stability: development
     requirement_level: recommended
-    brief: "Whether the agent is a voter, 1, or not, 0."
+    brief: Whether the agent is a voter, as 1 or 0.
     instrument: gauge
     unit: "{voter}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -617,7 +875,7 @@ metrics:
   - name: murmur.ledger.leader
     stability: development
     requirement_level: recommended
-    brief: "Whether the agent leads the shard, 1, or only holds a replica, 0."
+    brief: Whether the agent leads the shard (1) or only has a replica (0).
     instrument: gauge
     unit: "{leader}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -639,7 +897,7 @@ metrics:
   - name: murmur.ledger.commit.index
     stability: development
     requirement_level: recommended
-    brief: "The last entry of the log that the replica knows to be committed."
+    brief: The index of the last log entry that the replica knows to be committed.
     instrument: gauge
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -650,7 +908,7 @@ metrics:
   - name: murmur.ledger.applied.index
     stability: development
     requirement_level: recommended
-    brief: "The last entry of the log that the replica has applied."
+    brief: The index of the last log entry that the replica has applied.
     instrument: gauge
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -661,7 +919,7 @@ metrics:
   - name: murmur.ledger.usage
     stability: development
     requirement_level: recommended
-    brief: "Bytes that the replica holds."
+    brief: Size of the replica's state.
     instrument: gauge
     unit: "By"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -683,7 +941,7 @@ metrics:
   - name: murmur.ledger.sessions
     stability: development
     requirement_level: recommended
-    brief: "Number of open sessions that the replica holds."
+    brief: Number of open sessions at the replica.
     instrument: gauge
     unit: "{session}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -694,7 +952,7 @@ metrics:
   - name: murmur.ledger.open_transactions
     stability: development
     requirement_level: recommended
-    brief: "Number of transactions across shards that have not ended at the replica."
+    brief: Number of unfinished cross-shard transactions at the replica.
     instrument: gauge
     unit: "{transaction}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -705,7 +963,7 @@ metrics:
   - name: murmur.ledger.troubles
     stability: development
     requirement_level: recommended
-    brief: "Whether the agent's ledger is in a trouble, 1, or not, 0."
+    brief: Whether the agent's ledger has the trouble (health problem), as 1 or 0.
     instrument: gauge
     unit: "{trouble}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.cause]}}}
@@ -716,7 +974,7 @@ metrics:
   - name: murmur.ledger.leader_changes
     stability: development
     requirement_level: recommended
-    brief: "Number of new leaders that the replica learnt of."
+    brief: Number of leader changes seen by the replica.
     instrument: counter
     unit: "{change}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
@@ -727,9 +985,20 @@ metrics:
   - name: murmur.ledger.moves
     stability: development
     requirement_level: recommended
-    brief: "Number of replicas that the agent, as the leader, gave to another agent."
+    brief: Number of replicas that the agent, as leader, moved to another agent.
     instrument: counter
     unit: "{replica}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.repairs
+    stability: development
+    requirement_level: recommended
+    brief: "Number of defects that the replica found in its files."
+    instrument: counter
+    unit: "{defect}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
     entity_associations: [murmur.agent]
     attributes:
@@ -738,7 +1007,7 @@ metrics:
   - name: murmur.ledger.commit.duration
     stability: development
     requirement_level: recommended
-    brief: "Duration of the replication of a batch, at its leader."
+    brief: Duration of replicating a batch, measured at the leader.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {by: [murmur.ledger.shard], bounds: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.25, 1, 5]}}}
@@ -749,7 +1018,7 @@ metrics:
   - name: murmur.ledger.request.duration
     stability: development
     requirement_level: recommended
-    brief: "Duration of requests to the ledger at the agent that was asked, except those that take a lock."
+    brief: Duration of ledger requests at the agent that received them, excluding lock acquisitions.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {by: [error.type], bounds: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.25, 1, 5]}}}

@@ -4,7 +4,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: A gossip round began.
+    brief: The start of a gossip round.
     name: {note: "gossip round"}
     entity_associations: [murmur.agent]
     attributes:
@@ -17,7 +17,7 @@ spans:
     kind: client
     stability: development
     requirement_level: recommended
-    brief: "Exchanges of digests, seen by the agent that opened them: one that was answered, or all of a round that were not."
+    brief: A digest exchange at its initiator. The unanswered exchanges of a round share one span.
     name: {note: "exchange"}
     entity_associations: [murmur.agent]
     attributes:
@@ -25,20 +25,20 @@ spans:
         requirement_level: required
       - ref: murmur.peer.id
         requirement_level:
-          conditionally_required: If the peer answered.
+          conditionally_required: If the peer responded.
       - ref: murmur.exchange.id
         requirement_level:
-          conditionally_required: If the peer answered.
+          conditionally_required: If the peer responded.
       - ref: murmur.exchange.count
         requirement_level: recommended
       - ref: error.type
         requirement_level:
-          conditionally_required: If no peer answered.
+          conditionally_required: If no peer responded.
   - type: murmur.exchange.server
     kind: server
     stability: development
     requirement_level: recommended
-    brief: An exchange of digests, seen by the agent that was asked; a child of the asker's span.
+    brief: A digest exchange at the responder; a child of the initiator's span.
     name: {note: "exchange"}
     entity_associations: [murmur.agent]
     attributes:
@@ -52,7 +52,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: A descent of the Merkle tries began.
+    brief: The start of an anti-entropy repair, which compares Merkle tries with a peer.
     name: {note: "repair"}
     entity_associations: [murmur.agent]
     attributes:
@@ -62,7 +62,7 @@ spans:
     kind: producer
     stability: development
     requirement_level: recommended
-    brief: A write of the application, which creates an entry.
+    brief: An application's write, which creates an entry.
     name: {note: "create"}
     entity_associations: [murmur.agent]
     attributes:
@@ -74,12 +74,12 @@ spans:
           conditionally_required: If the entry was written.
       - ref: error.type
         requirement_level:
-          conditionally_required: If the write was refused.
+          conditionally_required: If the write was rejected.
   - type: murmur.process.consumer
     kind: consumer
     stability: development
     requirement_level: recommended
-    brief: "A received entry was judged, and merged if it was news; a child of the span that created it, and linked to it."
+    brief: The validation of a received entry, and its merge if it is new; a child of the span that created the entry, and linked to it.
     name: {note: "process"}
     entity_associations: [murmur.agent]
     attributes:
@@ -101,7 +101,7 @@ spans:
     kind: consumer
     stability: development
     requirement_level: recommended
-    brief: "A datagram arrived that is not of this protocol, or a message of the hierarchy that was refused."
+    brief: The rejection of an invalid datagram or of a tree protocol message.
     name: {note: "receive"}
     entity_associations: [murmur.agent]
     attributes:
@@ -109,22 +109,22 @@ spans:
         requirement_level: required
       - ref: murmur.message.family
         requirement_level:
-          conditionally_required: If a message was refused.
+          conditionally_required: If a message was rejected.
       - ref: murmur.peer.id
         requirement_level:
-          conditionally_required: If a message was refused.
+          conditionally_required: If a message was rejected.
   - type: murmur.throttle.internal
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: A datagram was left unsent to keep the agent's bound.
+    brief: A datagram held back by the agent's rate limit.
     name: {note: "throttle"}
     entity_associations: [murmur.agent]
   - type: murmur.fetch.client
     kind: client
     stability: development
     requirement_level: recommended
-    brief: The agent asked other members for a content.
+    brief: A fetch of a large value from other members.
     name: {note: "fetch"}
     entity_associations: [murmur.agent]
     attributes:
@@ -134,12 +134,12 @@ spans:
         requirement_level: required
       - ref: error.type
         requirement_level:
-          conditionally_required: If nobody gave it.
+          conditionally_required: If no peer returned the value.
   - type: murmur.probe.client
     kind: client
     stability: development
     requirement_level: recommended
-    brief: "A probe of the failure detector, with its indirect probes."
+    brief: A failure detector probe, including its indirect probes.
     name: {note: "probe"}
     entity_associations: [murmur.agent]
     attributes:
@@ -149,12 +149,12 @@ spans:
         requirement_level: required
       - ref: error.type
         requirement_level:
-          conditionally_required: If nobody answered.
+          conditionally_required: If the target did not respond.
   - type: murmur.change.internal
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: The agent changed, or what it believes of others.
+    brief: A change in the agent or in its view of the swarm.
     name: {note: "change {murmur.change.type}"}
     entity_associations: [murmur.agent]
     attributes:
@@ -163,56 +163,83 @@ spans:
         sampling_relevant: true
       - ref: murmur.peer.id
         requirement_level:
-          conditionally_required: If the change is about another agent.
+          conditionally_required: If the change concerns another agent.
       - ref: murmur.peer.name
         requirement_level: recommended
       - ref: murmur.agent.state
         requirement_level:
-          conditionally_required: If the change is of the lifecycle.
+          conditionally_required: If the lifecycle state changed.
       - ref: murmur.member.state
         requirement_level:
-          conditionally_required: If the change is of a member.
+          conditionally_required: If a member's state changed.
       - ref: murmur.member.previous_state
         requirement_level:
-          conditionally_required: If the member was known before.
+          conditionally_required: If the member was already known.
       - ref: murmur.agent.incarnation
         requirement_level:
           conditionally_required: If the change is a refutation.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the change is a refusal.
       - ref: murmur.twin.state
         requirement_level:
-          conditionally_required: If the change is of the identity.
+          conditionally_required: If the change concerns a duplicate identity.
       - ref: murmur.agent.awareness.score
         requirement_level:
-          conditionally_required: If the change is of awareness.
+          conditionally_required: If the local health score changed.
       - ref: murmur.clock.change
         requirement_level:
-          conditionally_required: If the change is of the clock.
+          conditionally_required: If the change concerns the clock.
       - ref: murmur.state.tombstone.count
         requirement_level:
           conditionally_required: If the change is a collection.
       - ref: murmur.group.id
         requirement_level:
-          conditionally_required: If the change is of the tree.
+          conditionally_required: If the change concerns the tree.
       - ref: murmur.group.level
         requirement_level:
-          conditionally_required: If the change is of the tree.
+          conditionally_required: If the change concerns the tree.
       - ref: murmur.group.previous_id
         requirement_level:
-          conditionally_required: If there was a group before.
+          conditionally_required: If there was a previous group.
       - ref: murmur.group.size
         requirement_level:
           conditionally_required: If the change is a division.
       - ref: murmur.election.term
         requirement_level:
-          conditionally_required: If the change is of leadership.
+          conditionally_required: If the change concerns leadership.
       - ref: murmur.leader.resignation.reason
         requirement_level:
-          conditionally_required: If the change is of leadership.
+          conditionally_required: If the change concerns leadership.
+      - ref: murmur.swarm.generation
+        requirement_level:
+          conditionally_required: If a generation began.
+      - ref: murmur.legacy.kind
+        requirement_level:
+          conditionally_required: If the change concerns legacy agents.
+      - ref: murmur.legacy.state
+        requirement_level:
+          conditionally_required: If the change concerns legacy agents.
+      - ref: murmur.subscription.change
+        requirement_level:
+          conditionally_required: If the change concerns a subscription.
+      - ref: murmur.service.label
+        requirement_level:
+          conditionally_required: If the subscription is the agent's own.
+      - ref: murmur.fact.action
+        requirement_level:
+          conditionally_required: If the change concerns facts.
+      - ref: murmur.fact.count
+        requirement_level:
+          conditionally_required: If the change concerns facts.
+      - ref: murmur.owner.count
+        requirement_level:
+          conditionally_required: If owners were declared gone.
   - type: murmur.election.internal
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: "An election that the agent won, from its candidacy."
+    brief: An election that the agent won, from the start of its candidacy.
     name: {note: "election"}
     entity_associations: [murmur.agent]
     attributes:
@@ -226,7 +253,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: "Updates on their way along the tree, as one agent carried, announced or abandoned them."
+    brief: "One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them."
     name: {note: "multicast {murmur.multicast.step}"}
     entity_associations: [murmur.agent]
     attributes:
@@ -250,7 +277,7 @@ spans:
     kind: client
     stability: development
     requirement_level: recommended
-    brief: The agent asked how many there are.
+    brief: A request to count the swarm.
     name: {note: "count"}
     entity_associations: [murmur.agent]
     attributes:
@@ -258,12 +285,131 @@ spans:
         requirement_level: required
       - ref: error.type
         requirement_level:
-          conditionally_required: If nobody answered.
+          conditionally_required: If no leader responded.
+  - type: murmur.gather.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A question to every group, at the agent that asked it."
+    name: {note: "gather {murmur.gather.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.kind
+        requirement_level: required
+      - ref: murmur.gather.outcome
+        requirement_level: required
+      - ref: murmur.coverage.agents
+        requirement_level: required
+      - ref: murmur.coverage.groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_agents
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the gather was cut off or throttled or too large.
+  - type: murmur.lookup.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A service lookup in the index, from the subscription to its first answer."
+    name: {note: "lookup"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.service.label
+        requirement_level: required
+      - ref: murmur.lookup.outcome
+        requirement_level: required
+      - ref: murmur.lookup.instance.count
+        requirement_level: required
+      - ref: murmur.coverage.agents
+        requirement_level: required
+      - ref: murmur.coverage.groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_groups
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the top did not respond.
+  - type: murmur.check.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: A health check of one of the agent's services.
+    name: {note: "check {murmur.check.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.check.kind
+        requirement_level: required
+      - ref: murmur.service.label
+        requirement_level: required
+      - ref: murmur.service.health
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the service is unhealthy.
+  - type: murmur.handler.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A handler's run. For an event or query, a child of the span in which the agent wrote or received it."
+    name: {note: "handler {murmur.handler.trigger}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.handler.trigger
+        requirement_level: required
+      - ref: murmur.handler.outcome
+        requirement_level: required
+      - ref: murmur.handler.exit_code
+        requirement_level:
+          conditionally_required: If the command exited.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the run failed or was dropped.
+  - type: murmur.query.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A query at the agent that sent it; a child of the request's span, and linked to the span that created the query's entry."
+    name: {note: "query"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.outcome
+        requirement_level: required
+      - ref: murmur.query.response.count
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If expected responses are missing.
+  - type: murmur.query.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: The response to a query; a child of the span in which the agent wrote or received the query.
+    name: {note: "query"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.query.responder
+        requirement_level: required
+  - type: murmur.keyring.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A change of the swarm's keys, including the wait for all agents; a child of the request's span."
+    name: {note: "keys {murmur.keyring.step}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.keyring.step
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the change was rejected.
   - type: murmur.vote.internal
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: The agent answered a question; a child of the span in which it learnt of the question.
+    brief: The agent's vote on a question; a child of the span in which it learned of the question.
     name: {note: "vote"}
     entity_associations: [murmur.agent]
     attributes:
@@ -273,7 +419,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: "A question was open, from when the agent learnt of it to when it learnt of its result; a child of the span in which it learnt of the question."
+    brief: The time from learning of a question to learning of its result; a child of the span in which the agent learned of the question.
     name: {note: "decision"}
     entity_associations: [murmur.agent]
     attributes:
@@ -285,7 +431,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: "The leader of a shard brought a request to a quorum; a child of the request's span."
+    brief: The replication of a request to a quorum by the shard's leader; a child of the request's span.
     name: {note: "replicate"}
     entity_associations: [murmur.agent]
     attributes:
@@ -297,7 +443,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: "A replica of a shard applied a request; a child of the request's span."
+    brief: The application of a request at a replica; a child of the request's span.
     name: {note: "apply"}
     entity_associations: [murmur.agent]
     attributes:
@@ -305,3 +451,18 @@ spans:
         requirement_level: required
       - ref: murmur.ledger.shard
         requirement_level: required
+  - type: murmur.lock.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: An operation on a lock or semaphore of the ledger; a child of the request's span.
+    name: {note: "lock {murmur.lock.operation}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.lock.operation
+        requirement_level: required
+      - ref: murmur.lock.outcome
+        requirement_level: required
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the request failed.

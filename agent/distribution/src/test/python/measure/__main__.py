@@ -11,7 +11,7 @@ from measure import agents, builds, ledger, simulator
 from measure.builds import Build, Unmeasured
 from measure.table import Comparison, Sample, row
 
-LAST_RELEASE = "a3b3cb8"
+LAST_RELEASE = "1bb1b2e"
 MILLION = 1_000_000
 
 
