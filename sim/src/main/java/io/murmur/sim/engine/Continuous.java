@@ -95,6 +95,10 @@ final class Continuous implements Timing {
             runAgent(shard, local, inbox, record, recordsEnd);
             record = recordsEnd;
         }
+        Machines machines = shard.machines();
+        if (machines != null) {
+            machines.run(shard, nowNanos(), nowNanos() + stepNanos);
+        }
     }
 
     /** Processes one agent's datagrams and pending timers in time order. Timers win ties. */
@@ -136,6 +140,8 @@ final class Continuous implements Timing {
         int time = (int) (at % stepNanos);
         if (due == step && of.pending().isOpen()) {
             of.pending().add(of.timerAgent(), token, time);
+        } else if (due == step && of.machines() != null && of.machines().isHandling()) {
+            of.fire(of.timerAgent(), token, startNanos + at);
         } else {
             of.addTimer(due, token, time);
         }

@@ -1,17 +1,16 @@
 package io.murmur.sim.engine;
 
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A shard's paused agents and their buffered inputs. Timers are always buffered. A busy machine buffers datagrams up to
- * the size of a socket buffer; a suspended machine drops them.
+ * the size of a socket buffer; a suspended machine drops them. If agents run on {@link Machines}, their inputs wait there instead.
  */
 final class PausedAgents {
     /** The default socket buffer size on Linux. */
@@ -19,24 +18,8 @@ final class PausedAgents {
 
     private final Map<Integer, Paused> paused = new HashMap<>();
 
-    /**
-     * A buffered timer or datagram.
-     *
-     * @param timerAgent the timer handle
-     * @param token the timer's token
-     * @param sender the datagram's sender
-     * @param sentMillis the sender's wall-clock time
-     * @param datagram null for a timer
-     */
-    record Waiting(
-            int timerAgent,
-            long token,
-            int sender,
-            long sentMillis,
-            @Nullable Bytes datagram) {}
-
     private static final class Paused {
-        private final List<Waiting> inputs = new ArrayList<>();
+        private final List<WaitingInput> inputs = new ArrayList<>();
         private final boolean reachable;
         private int bytes;
 
@@ -60,24 +43,16 @@ final class PausedAgents {
         return agent != null && !agent.reachable;
     }
 
-    /** Buffers a timer if its agent is paused. Returns whether it did. */
-    boolean buffer(int local, int timerAgent, long token) {
-        Paused agent = paused.get(local);
-        if (agent != null) {
-            agent.inputs.add(new Waiting(timerAgent, token, 0, 0, null));
+    /** Buffers an input of a paused agent, unless it is a datagram that does not fit. */
+    void buffer(int local, WaitingInput input) {
+        Paused agent = Objects.requireNonNull(paused.get(local));
+        int bytes = input instanceof WaitingInput.Datagram datagram
+                ? datagram.bytes().length()
+                : 0;
+        if (agent.bytes + bytes <= SOCKET_BYTES) {
+            agent.bytes += bytes;
+            agent.inputs.add(input);
         }
-        return agent != null;
-    }
-
-    /** Buffers a datagram for a paused agent. Returns false if the datagram is dropped. */
-    boolean buffer(int local, int sender, long sentMillis, byte[] datagram) {
-        Paused agent = paused.get(local);
-        if (agent == null || !agent.reachable || agent.bytes + datagram.length > SOCKET_BYTES) {
-            return false;
-        }
-        agent.bytes += datagram.length;
-        agent.inputs.add(new Waiting(0, 0, sender, sentMillis, Bytes.of(datagram)));
-        return true;
     }
 
     /** Ends an agent's pause, and discards its buffered inputs. */
@@ -92,14 +67,6 @@ final class PausedAgents {
             return;
         }
         shard.execute(local, now, onResume);
-        for (Waiting waiting : was.inputs) {
-            Agent agent = shard.agent(local);
-            if (waiting.datagram() == null) {
-                shard.fire(waiting.timerAgent(), waiting.token(), now);
-            } else if (agent != null && shard.running(local)) {
-                byte[] bytes = waiting.datagram().toArray();
-                shard.receive(agent, local, waiting.sender(), waiting.sentMillis(), bytes, 0, bytes.length, now);
-            }
-        }
+        was.inputs.forEach(input -> shard.handle(local, input, now));
     }
 }

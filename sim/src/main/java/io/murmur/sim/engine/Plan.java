@@ -3,6 +3,7 @@ package io.murmur.sim.engine;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.PairKeys;
 import io.murmur.sim.program.SwarmPrograms;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts the facts that are in place if they start at rest
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param extended whether flat agents run the extension of a real one, which gossip alone does not need
+ * @param machines the machines on which the agents run
  * @param programs the programs that the agents run, or null
  */
 public record Plan(
@@ -41,6 +43,7 @@ public record Plan(
         FactPlan facts,
         int pairsMax,
         boolean extended,
+        MachinePlan machines,
         @Nullable SwarmPrograms programs) {
     /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
     public static final int ELECTED_AGENTS_MAX = 1_280_000;
@@ -115,6 +118,7 @@ public record Plan(
                 FactPlan.NONE,
                 0,
                 false,
+                MachinePlan.NONE,
                 null);
     }
 
@@ -142,6 +146,7 @@ public record Plan(
                 facts,
                 max,
                 extended,
+                machines,
                 programs);
     }
 
@@ -171,7 +176,7 @@ public record Plan(
     }
 
     Layout layout() {
-        return new Layout(capacity, shardSize);
+        return new Layout(capacity, machines.shardSize(shardSize));
     }
 
     /** Returns the default shard size for a swarm. It grows with the swarm to limit the number of shard pairs. */

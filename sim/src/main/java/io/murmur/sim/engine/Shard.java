@@ -55,6 +55,8 @@ final class Shard implements ShardPrograms.Shard {
     private @Nullable Signer signer;
     /** Null until an agent in this shard is paused. */
     private @Nullable PausedAgents pausedAgents;
+    /** Null unless agents have limited CPU. */
+    private @Nullable Machines machines;
     /** Null until an agent in this shard becomes Byzantine. */
     private @Nullable Interceptor @Nullable [] interceptors;
 
@@ -66,6 +68,7 @@ final class Shard implements ShardPrograms.Shard {
     private Worker worker;
     private int current;
     private long nowNanos;
+    private long lagNanos;
 
     Shard(Plan plan, Population population, int index, Timing timing, EventSink sink, Worker worker) {
         this.population = population;
@@ -85,6 +88,7 @@ final class Shard implements ShardPrograms.Shard {
         payloads = new int[count];
         bytesSent = new int[count];
         pairs = plan.pairKeys(first, count);
+        machines = plan.machines().isSet() ? new Machines(plan.machines(), count) : null;
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
 
@@ -97,7 +101,17 @@ final class Shard implements ShardPrograms.Shard {
     ShardSnapshot snapshot() {
         timers.trim();
         return new ShardSnapshot(
-                generations, running, sent, payloads, bytesSent, counters, timers, pausedAgents, interceptors, pairs);
+                generations,
+                running,
+                sent,
+                payloads,
+                bytesSent,
+                counters,
+                timers,
+                pausedAgents,
+                interceptors,
+                pairs,
+                machines);
     }
 
     /** Restores the state of a shard with the same agents. */
@@ -112,6 +126,7 @@ final class Shard implements ShardPrograms.Shard {
         pausedAgents = image.paused();
         interceptors = image.interceptors();
         pairs = image.pairs();
+        machines = image.machines();
     }
 
     /** Restores an agent that has already started. */
@@ -137,6 +152,11 @@ final class Shard implements ShardPrograms.Shard {
 
     TimingWheel timers() {
         return timers;
+    }
+
+    @Nullable
+    Machines machines() {
+        return machines;
     }
 
     Worker worker() {
@@ -189,6 +209,9 @@ final class Shard implements ShardPrograms.Shard {
 
     void stop(int local) {
         running[local] = false;
+        if (machines != null) {
+            machines.discard(local);
+        }
     }
 
     /** Returns how many datagrams an agent has sent so far. */
@@ -259,13 +282,19 @@ final class Shard implements ShardPrograms.Shard {
         return timerAgent & LOCAL_MASK;
     }
 
-    /** Fires a timer, unless its agent has stopped or restarted since. */
+    /** Delivers a timer that is due. */
     void fire(int timerAgent, long token, long now) {
         int local = localIndex(timerAgent);
-        Agent agent = agents[local];
-        if (pausedAgents != null && pausedAgents.buffer(local, timerAgent, token)) {
-            return;
+        if (machines == null && !paused(local)) {
+            expire(local, timerAgent, token, now);
+        } else if (running[local]) {
+            buffer(local, new WaitingInput.Timer(now, timerAgent, token));
         }
+    }
+
+    /** Passes a timer to its agent, unless that has stopped or restarted since. */
+    private void expire(int local, int timerAgent, long token, long now) {
+        Agent agent = agents[local];
         if (agent != null && running[local] && (generations[local] & 0xFF) == timerAgent >>> GENERATION_SHIFT) {
             select(local, now);
             counters.timer(first + local, token, now);
@@ -288,14 +317,36 @@ final class Shard implements ShardPrograms.Shard {
         int length = worker.inbox.read(record);
         int sender = worker.inbox.sender(record);
         long sentMillis = clocks == null ? Agent.NO_TIMESTAMP : clocks.millis(sender, now);
-        if (pausedAgents != null && pausedAgents.isPaused(local)) {
-            pausedAgents.buffer(local, sender, sentMillis, Arrays.copyOf(bytes, length));
-            return;
+        if (machines == null && !paused(local)) {
+            receive(agent, local, sender, sentMillis, bytes, 0, length, now);
+        } else if (!suspended(local)) {
+            buffer(local, new WaitingInput.Datagram(now, sender, sentMillis, Bytes.of(Arrays.copyOf(bytes, length))));
         }
-        receive(agent, local, sender, sentMillis, bytes, 0, length, now);
     }
 
-    void receive(Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
+    private void buffer(int local, WaitingInput input) {
+        if (machines != null) {
+            machines.add(local, input);
+        } else {
+            Objects.requireNonNull(pausedAgents).buffer(local, input);
+        }
+    }
+
+    /** Passes an input that has waited to its agent. */
+    void handle(int local, WaitingInput input, long now) {
+        Agent agent = agents[local];
+        lagNanos = Math.max(0, now - input.sinceNanos());
+        if (input instanceof WaitingInput.Timer timer) {
+            expire(local, timer.agent(), timer.token(), now);
+        } else if (input instanceof WaitingInput.Datagram datagram && agent != null && running[local]) {
+            byte[] bytes = datagram.bytes().toArray();
+            receive(agent, local, datagram.sender(), datagram.sentMillis(), bytes, 0, bytes.length, now);
+        }
+        lagNanos = 0;
+    }
+
+    private void receive(
+            Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
         select(local, now);
         counters.datagram(first + local, sender, bytes, offset, length);
         if (datagrams != null) {
@@ -362,13 +413,16 @@ final class Shard implements ShardPrograms.Shard {
     }
 
     /**
-     * Resumes an agent and immediately delivers its buffered inputs.
+     * Resumes an agent and delivers its buffered inputs, immediately unless they need a core.
      *
      * @param onResume runs before the inputs are delivered
      */
     void resume(int local, long now, Consumer<Agent> onResume) {
         if (pausedAgents != null) {
             pausedAgents.resume(this, local, now, onResume);
+        }
+        if (machines != null) {
+            machines.resume(local);
         }
     }
 
@@ -405,12 +459,13 @@ final class Shard implements ShardPrograms.Shard {
         if (datagrams != null) {
             datagrams.sent(current(), datagram.length());
         }
+        long waitNanos = machines == null ? 0 : machines.chargeSend();
         int receiver = Population.Sender.indexOf(to);
         if (receiver >= 0 && receiver < layout.agents()) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
             if (handshake == null || counters.handshake(handshake)) {
-                timing.send(this, receiver, datagram, handshake == null ? 0 : handshake.roundTripNanos());
+                timing.send(this, receiver, datagram, waitNanos + (handshake == null ? 0 : handshake.roundTripNanos()));
             } else {
                 lose(receiver);
             }
@@ -434,6 +489,11 @@ final class Shard implements ShardPrograms.Shard {
     }
 
     @Override
+    public long lagNanos() {
+        return lagNanos;
+    }
+
+    @Override
     public boolean provesSenders() {
         return pairs != null;
     }
@@ -453,6 +513,9 @@ final class Shard implements ShardPrograms.Shard {
     public void observe(Event event) {
         counters.events[EventKind.of(event).index()]++;
         sink.observe(current(), nowNanos, event);
+        if (machines != null && event instanceof Event.EntryApplied) {
+            machines.chargeVerify();
+        }
         if (programs != null) {
             programs.observe(current, event);
         }

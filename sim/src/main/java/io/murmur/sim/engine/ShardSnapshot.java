@@ -15,4 +15,5 @@ record ShardSnapshot(
         TimingWheel timers,
         @Nullable PausedAgents paused,
         @Nullable Interceptor @Nullable [] interceptors,
-        @Nullable PairKeys pairs) {}
+        @Nullable PairKeys pairs,
+        @Nullable Machines machines) {}

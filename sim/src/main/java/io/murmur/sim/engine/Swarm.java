@@ -16,6 +16,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.load.LoadCounters;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
@@ -187,6 +188,24 @@ public final class Swarm implements AutoCloseable {
                 agent.clock(nowNanos(), sleptNanos, clocks == null ? 0 : clocks.ahead(index));
             }
         });
+    }
+
+    /** Sets the fraction of each core, below 1, that other work takes on an agent's machine. */
+    public void takeCores(int index, double share) {
+        Objects.requireNonNull(shardOf(index).machines(), "there are no machines")
+                .take(localIndex(index), share);
+    }
+
+    /** Returns the load of all machines since the previous call. */
+    public LoadCounters takeLoad() {
+        LoadCounters sum = new LoadCounters();
+        for (Shard shard : shards) {
+            Machines machines = shard.machines();
+            if (machines != null) {
+                sum.add(machines.takeLoad());
+            }
+        }
+        return sum;
     }
 
     /** Makes an agent Byzantine or, with null, lets it follow the protocol again. */

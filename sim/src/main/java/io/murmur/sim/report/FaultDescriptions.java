@@ -39,6 +39,9 @@ final class FaultDescriptions {
             case Fault.Clock clock -> plural(hit, "clock") + where + " went wrong, by up to " + clock.seconds() + " s";
             case Fault.Sleep _ -> plural(hit, "machine") + where + " slept";
             case Fault.Slow slow -> plural(hit, "agent") + where + " worked in one round of " + slow.oneRoundIn();
+            case Fault.Pause _ -> plural(hit, "agent") + where + " paused";
+            case Fault.Load load ->
+                "other work took " + Percent.of(load.share()) + " of the CPU of " + plural(hit, "agent") + where;
             case Fault.FullDisk _ -> plural(hit, "disk") + where + " had no room";
             case Fault.Lie lie ->
                 plural(hit, "member") + where + " lied"

@@ -179,6 +179,9 @@ public final class JsonResults {
         node.put("liesRefused", aftermath.refused());
         ArrayNode faults = node.putArray("faults");
         aftermath.incidents().forEach(incident -> put(incident, faults.addObject()));
+        if (!result.load().isEmpty()) {
+            node.set("load", MAPPER.valueToTree(result.load()));
+        }
         OperationTable.put(result.operations(), node);
         ProgramTable.put(result.program(), node);
         node.set("tracing", object(result.tracing()));

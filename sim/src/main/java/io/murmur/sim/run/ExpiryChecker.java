@@ -43,8 +43,10 @@ final class ExpiryChecker {
     ExpiryChecker(Scenario scenario, Swarm swarm) {
         this.swarm = swarm;
         boolean skewed = scenario.faults().stream()
-                .anyMatch(fault ->
-                        fault instanceof Fault.Clock || fault instanceof Fault.Sleep || fault instanceof Fault.Slow);
+                .anyMatch(fault -> fault instanceof Fault.Clock
+                        || fault instanceof Fault.Sleep
+                        || fault instanceof Fault.Slow
+                        || fault instanceof Fault.Pause);
         this.roundsMax = skewed ? SKEWED_ROUNDS_MAX : ROUNDS_MAX;
         long intervalMillis = swarm.plan().settings().gossip().intervalNanos() / 1_000_000;
         this.ttlRounds = (scenario.workload().ttlMillis() + intervalMillis - 1) / intervalMillis;

@@ -165,6 +165,11 @@ final class FaultInjector {
                         : 0;
             case Fault.Slow slow ->
                 starts ? startTransient(slow, number, targets.select(slow, randomBits, slow.share(), slow.count())) : 0;
+            case Fault.Pause pause ->
+                starts
+                        ? startTransient(pause, number, targets.select(pause, randomBits, pause.share(), pause.count()))
+                        : 0;
+            case Fault.Load load -> starts ? startTransient(load, number, targets.all(load)) : 0;
             case Fault.FullDisk disk ->
                 starts ? startTransient(disk, number, targets.select(disk, randomBits, disk.share(), disk.count())) : 0;
             case Fault.Lie lie -> starts ? startLying(lie, number, targets.liars(lie, randomBits)) : 0;

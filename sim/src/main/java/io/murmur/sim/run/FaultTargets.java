@@ -103,6 +103,14 @@ final class FaultTargets {
                         .toList();
     }
 
+    /** Returns all places in a fault's regions, whether or not their agents run. */
+    List<Integer> all(Fault fault) {
+        return IntStream.range(0, swarm.capacity())
+                .filter(choice.area(fault)::contains)
+                .boxed()
+                .toList();
+    }
+
     /** Returns the agents that lie. Unless any agents merely tamper, their share is exact, rounded down. */
     List<Integer> liars(Fault.Lie lie, long randomBits) {
         if (!lie.behaviour().isDishonest() && lie.of() == Fault.Role.AGENTS) {

@@ -2,6 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.TimingKind;
+import io.murmur.sim.load.LoadSample;
 import io.murmur.sim.operation.OperationSummary;
 import io.murmur.sim.program.ProgramSummary;
 import io.murmur.sim.signal.TracingResult;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param growth the cost of forming the tree; null if the scenario has no expectation about groups
  * @param tracing the tracing outcome of every operation
  * @param aftermath the outcome of faults and writes
+ * @param load the load of the machines in each second; empty if there are none
  * @param operations the results of gathers, lookups and measurements
  * @param program what the agents' programs did; null if there were none
  * @param violations the violated invariants and expectations
@@ -73,6 +75,7 @@ public record Result(
         @Nullable Growth growth,
         TracingResult tracing,
         FaultSummary aftermath,
+        List<LoadSample> load,
         OperationSummary operations,
         @Nullable ProgramSummary program,
         List<Violation> violations) {

@@ -14,6 +14,7 @@ import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
+import io.murmur.sim.load.LoadRecorder;
 import io.murmur.sim.operation.OperationSummary;
 import io.murmur.sim.operation.Operations;
 import io.murmur.sim.program.ProgramHungException;
@@ -67,6 +68,7 @@ public final class Simulation {
     private final @Nullable SendRateChecker sendRate;
     private long disturbed;
     private final QuietDetector quiet;
+    private final LoadRecorder load;
     private boolean writing;
     private long firstWriteRound;
     private boolean settled;
@@ -85,6 +87,7 @@ public final class Simulation {
         watchers.attach(swarm);
         before = swarm.counters();
         quiet = new QuietDetector(swarm);
+        load = new LoadRecorder(swarm);
         ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
         writers = new WorkloadDriver(scenario.workload(), swarm, tracker, expiries);
         operations = scenario.hasOperations() ? new Operations(scenario, swarm, watchers.operations()) : null;
@@ -267,6 +270,7 @@ public final class Simulation {
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
                 scenario.needsExtension(),
+                scenario.machines(),
                 programs);
     }
 
@@ -288,6 +292,7 @@ public final class Simulation {
             }
             checks.check(injector);
             recordGrowth();
+            load.onRound();
             check();
             observer.onRound(swarm);
             progress.passed(tracker.live() > 0 ? tracker.live() : injector.running(), tracker.holders());
@@ -407,6 +412,7 @@ public final class Simulation {
                 scenario.expectations().groupsWithinRounds() > 0 ? growth : null,
                 tracing,
                 faultSummary(),
+                load.samples(),
                 answers,
                 program,
                 withDiscrepancies(found, tracing));

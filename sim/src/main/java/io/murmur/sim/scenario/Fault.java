@@ -42,14 +42,14 @@ public sealed interface Fault {
     default boolean changesPopulation() {
         return switch (this) {
             case Crash _, Restart _, Join _, Leave _, Sleep _ -> true;
-            case Partition _, CutOff _, Loss _, Hostile _, Clock _, Slow _, FullDisk _, Lie _ -> false;
+            case Partition _, CutOff _, Loss _, Hostile _, Clock _, Slow _, Pause _, Load _, FullDisk _, Lie _ -> false;
         };
     }
 
     /** Returns whether the fault drops or delays datagrams. */
     default boolean disruptsDelivery() {
         return switch (this) {
-            case Partition _, CutOff _, Loss _, Sleep _, Slow _ -> true;
+            case Partition _, CutOff _, Loss _, Sleep _, Slow _, Pause _, Load _ -> true;
             case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _ -> false;
         };
     }
@@ -80,6 +80,8 @@ public sealed interface Fault {
             case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.regions);
             case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.regions);
             case Slow slow -> new Slow(start, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
+            case Pause pause -> new Pause(start, end, pause.share, pause.count, pause.regions);
+            case Load load -> new Load(start, end, load.share, load.regions);
             case FullDisk disk -> new FullDisk(start, end, disk.share, disk.count, disk.regions);
             case Lie lie ->
                 new Lie(
@@ -246,6 +248,18 @@ public sealed interface Fault {
      * @param oneRoundIn they run in one of every {@code oneRoundIn} rounds
      */
     record Slow(int from, int to, double share, int count, int oneRoundIn, List<String> regions) implements Fault {}
+
+    /** Agents stop running, as under SIGSTOP. Datagrams to them are queued. */
+    record Pause(int from, int to, double share, int count, List<String> regions) implements Fault {}
+
+    /** Other work takes {@code share} of every core, on each machine with an agent in the regions. */
+    record Load(int from, int to, double share, List<String> regions) implements Fault {
+        public Load {
+            if (share <= 0 || share >= 1) {
+                throw new IllegalArgumentException("a load needs a share above 0 and below 1");
+            }
+        }
+    }
 
     /** Disks are full. The agents keep running, but a restart recovers only what was saved before the fault. */
     record FullDisk(int from, int to, double share, int count, List<String> regions) implements Fault {}

@@ -11,6 +11,7 @@ import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.liar.Behaviour;
+import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
 import io.murmur.sim.oracle.Theory;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param roundsMax the maximum length of the run
  * @param summary a human-readable description of the expected outcome; may be empty
  * @param program what every agent runs, or {@link ProgramPlan#NONE}
+ * @param machines the machines on which the agents run, or {@link MachinePlan#NONE}
  */
 public record Scenario(
         String name,
@@ -51,7 +53,8 @@ public record Scenario(
         String summary,
         FactPlan facts,
         List<Operation> operations,
-        ProgramPlan program) {
+        ProgramPlan program,
+        MachinePlan machines) {
     /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
 
@@ -93,6 +96,12 @@ public record Scenario(
         }
         if (topology == Topology.FLAT && (facts.perAgent() > 0 || !operations.isEmpty())) {
             throw new IllegalArgumentException("facts and operations need topology hierarchical");
+        }
+        if (machines.isSet() && timing != TimingKind.NETWORK) {
+            throw new IllegalArgumentException("machines need timing network");
+        }
+        if (!machines.isSet() && faults.stream().anyMatch(Fault.Load.class::isInstance)) {
+            throw new IllegalArgumentException("a load fault needs machines.agents");
         }
         for (Operation operation : operations) {
             if (operation.agent() >= places) {
@@ -138,7 +147,8 @@ public record Scenario(
                 "",
                 FactPlan.NONE,
                 List.of(),
-                ProgramPlan.NONE);
+                ProgramPlan.NONE,
+                MachinePlan.NONE);
     }
 
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
@@ -210,7 +220,7 @@ public record Scenario(
 
     /**
      * Returns this scenario applied to the running swarm of another, whose size, topology, timing, seed, settings,
-     * latency, regions and facts it adopts.
+     * latency, regions, facts and machines it adopts.
      */
     public Scenario onSwarmOf(Scenario others) {
         if (facts.perAgent() > 0 && !facts.equals(others.facts)) {
@@ -218,6 +228,9 @@ public record Scenario(
         }
         if (needsExtension() && !others.needsExtension() && others.topology == Topology.FLAT) {
             throw new IllegalArgumentException("the saved swarm's agents run only gossip, but the scenario needs more");
+        }
+        if (machines.isSet() && !machines.equals(others.machines)) {
+            throw new IllegalArgumentException("the saved swarm has other machines than the scenario");
         }
         if (program.isSet()) {
             throw new IllegalArgumentException("a program cannot start in a saved swarm");
@@ -242,7 +255,8 @@ public record Scenario(
                 summary,
                 others.facts,
                 operations,
-                program);
+                program,
+                others.machines);
     }
 
     public Scenario withProgram(ProgramPlan another) {
@@ -374,6 +388,7 @@ public record Scenario(
     public boolean degradesLocalHealth() {
         double crashes = faults.stream().mapToDouble(this::crashes).sum();
         return network.lossMax() > 0
+                || machines.isSet()
                 || faults.stream().anyMatch(fault -> fault.disruptsDelivery() || fault instanceof Fault.Lie)
                 || 2 * crashes >= agents;
     }

@@ -58,6 +58,7 @@ final class ScenarioBuilder {
                 base.summary(),
                 base.facts(),
                 base.operations(),
-                program);
+                program,
+                base.machines());
     }
 }

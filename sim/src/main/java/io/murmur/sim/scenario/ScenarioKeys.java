@@ -173,6 +173,7 @@ final class ScenarioKeys {
     private static final List<Key<?>> SECTIONS = List.of(
             TUNING,
             NetworkKeys.KEY,
+            Key.nested(MachineKeys.MACHINES, ""),
             Key.nested(WORKLOAD, ""),
             Key.nested(ProgramKeys.PROGRAM, ""),
             OperationKeys.FACTS_KEY,

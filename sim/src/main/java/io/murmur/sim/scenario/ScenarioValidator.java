@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.merging.MergingPlan;
 import io.murmur.sim.network.Regions;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class ScenarioValidator {
     static List<String> problems(Scenario scenario, List<List<Fault>> listed) {
         ScenarioValidator validator = new ScenarioValidator(scenario);
         validator.faults(listed);
+        validator.machines();
         validator.workload();
         validator.expectations();
         validator.problems.addAll(OperationValidator.problems(scenario));
@@ -62,9 +64,10 @@ final class ScenarioValidator {
             case Fault.Clock clock -> clock.share() == 0;
             case Fault.Sleep sleep -> sleep.share() == 0 && sleep.count() == 0;
             case Fault.Slow slow -> slow.share() == 0 && slow.count() == 0;
+            case Fault.Pause pause -> pause.share() == 0 && pause.count() == 0;
             case Fault.FullDisk disk -> disk.share() == 0 && disk.count() == 0;
             case Fault.Lie lie -> lie.share() == 0 && lie.count() == 0;
-            case Fault.CutOff _, Fault.Restart _, Fault.Loss _, Fault.Join _, Fault.Hostile _ -> false;
+            case Fault.CutOff _, Fault.Restart _, Fault.Loss _, Fault.Join _, Fault.Hostile _, Fault.Load _ -> false;
         };
     }
 
@@ -72,6 +75,12 @@ final class ScenarioValidator {
     private boolean isPopulated(String region) {
         Regions regions = scenario.network().regions();
         return (long) regions.names().indexOf(region) * regions.block() < scenario.places();
+    }
+
+    private void machines() {
+        if (!scenario.machines().isSet() && !scenario.machines().equals(MachinePlan.NONE)) {
+            problems.add("machines limits nothing: give it agents");
+        }
     }
 
     private void workload() {

@@ -10,6 +10,7 @@ import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import java.util.Arrays;
@@ -48,6 +49,7 @@ class ElectedStartScenarioTest {
                 FactPlan.NONE,
                 0,
                 false,
+                MachinePlan.NONE,
                 null);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {

@@ -10,6 +10,7 @@ import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.scenario.Bootstrap;
@@ -69,6 +70,7 @@ final class SmallTree implements AutoCloseable {
                 FactPlan.NONE,
                 0,
                 false,
+                MachinePlan.NONE,
                 null));
     }
 

@@ -22,6 +22,7 @@ import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
+import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.operation.OperationResult.Verdict;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
@@ -65,6 +66,7 @@ class GatherJudgeTest {
                 facts,
                 0,
                 false,
+                MachinePlan.NONE,
                 null);
         return new Swarm(plan, sinks);
     }

@@ -1,0 +1,121 @@
+package io.murmur.sim.engine;
+
+import io.murmur.sim.load.LoadCounters;
+import io.murmur.sim.load.MachinePlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The machines of a shard. Every timer and datagram waits here for a core, and is charged its CPU time. No machine
+ * spans two shards, so results do not depend on the number of threads.
+ */
+final class Machines {
+    private static final double NANOS_PER_MICRO = 1e3;
+
+    private final MachinePlan plan;
+    private final Machine[] machines;
+    private final AgentThread[] threads;
+    /** The machines with work. A step is short, so its cost must not depend on the number of machines. */
+    private final List<Machine> active = new ArrayList<>();
+
+    private LoadCounters load = new LoadCounters();
+    /** The duration of a microsecond of CPU time on the current machine; 0 between inputs, so commands are free. */
+    private double scale;
+
+    private long spentMicros;
+
+    Machines(MachinePlan plan, int agents) {
+        this.plan = plan;
+        machines = new Machine[Math.ceilDiv(agents, plan.agents())];
+        Arrays.setAll(machines, _ -> new Machine(plan.cores()));
+        threads = new AgentThread[agents];
+        Arrays.setAll(threads, AgentThread::new);
+    }
+
+    /** Adds an input that arrives in the current step. */
+    void add(int local, WaitingInput input) {
+        activate(local).add(threads[local], input);
+    }
+
+    /** Lets an agent that was paused compete for a core again. */
+    void resume(int local) {
+        activate(local).wake(threads[local]);
+    }
+
+    /** Discards the inputs of an agent that has stopped. */
+    void discard(int local) {
+        threads[local].clear();
+    }
+
+    /** Sets the fraction of each core that other work takes on an agent's machine. */
+    void take(int local, double share) {
+        machines[local / plan.agents()].taken = share;
+    }
+
+    private Machine activate(int local) {
+        Machine machine = machines[local / plan.agents()];
+        if (!machine.active) {
+            machine.active = true;
+            active.add(machine);
+        }
+        return machine;
+    }
+
+    /** Runs one step, after its inputs have been added. */
+    void run(Shard shard, long fromNanos, long untilNanos) {
+        for (Machine machine : active) {
+            machine.active = machine.run(this, shard, fromNanos, untilNanos);
+        }
+        active.removeIf(machine -> !machine.active);
+    }
+
+    /** Queues an input that has arrived. Returns false if it is dropped. */
+    boolean queue(AgentThread thread, WaitingInput input) {
+        boolean queued = thread.offer(input, plan.receiveBuffer());
+        if (!queued) {
+            load.drop();
+        }
+        return queued;
+    }
+
+    /** Handles a thread's next input on a core with this speed, 0 to 1. Returns for how long it occupies the core. */
+    long handle(Shard shard, AgentThread thread, long nowNanos, double speed) {
+        WaitingInput input = thread.take();
+        scale = NANOS_PER_MICRO * plan.slowdown() / speed;
+        spentMicros = input instanceof WaitingInput.Timer ? plan.timerMicros() : plan.receiveMicros();
+        spentMicros += thread.warm ? 0 : plan.wakeMicros();
+        shard.handle(thread.local, input, nowNanos);
+        long busyNanos = spentNanos();
+        scale = 0;
+        load.input(nowNanos - input.sinceNanos(), busyNanos);
+        return busyNanos;
+    }
+
+    /** Returns whether an agent is handling a timer or a datagram. */
+    boolean isHandling() {
+        return scale > 0;
+    }
+
+    /** Charges the current input for a datagram. Returns how long after the start of the input it is sent. */
+    long chargeSend() {
+        spentMicros += plan.sendMicros();
+        return spentNanos();
+    }
+
+    /** Charges the current input for verifying an entry. */
+    void chargeVerify() {
+        spentMicros += plan.verifyMicros();
+    }
+
+    private long spentNanos() {
+        return (long) (spentMicros * scale);
+    }
+
+    /** Returns the load since the previous call. */
+    LoadCounters takeLoad() {
+        LoadCounters taken = load;
+        load = new LoadCounters();
+        return taken;
+    }
+}

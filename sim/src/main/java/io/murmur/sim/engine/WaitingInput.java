@@ -1,0 +1,15 @@
+package io.murmur.sim.engine;
+
+import io.murmur.protocol.wire.Bytes;
+
+/** An input that its agent cannot handle yet, because it is paused or waits for a core. */
+sealed interface WaitingInput {
+    /** Returns when the timer was due, or the datagram arrived. */
+    long sinceNanos();
+
+    /** A timer. {@code agent} is its {@linkplain Shard#timerAgent handle}. */
+    record Timer(long sinceNanos, int agent, long token) implements WaitingInput {}
+
+    /** A datagram. {@code sentMillis} is the sender's wall-clock time. */
+    record Datagram(long sinceNanos, int sender, long sentMillis, Bytes bytes) implements WaitingInput {}
+}
