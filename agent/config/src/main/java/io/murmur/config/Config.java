@@ -1,5 +1,6 @@
 package io.murmur.config;
 
+import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
@@ -36,7 +37,7 @@ public record Config(
     private static final long MILLI = 1_000_000L;
 
     public Config {
-        GossipSettings rounds = rounds(swarm, gossip);
+        GossipSettings rounds = gossip.settings();
         long memberNanos = Settings.retentionNanosMin(rounds, membership.settings());
         long groupNanos = swarm.topology == Topology.FLAT
                 ? 0
@@ -459,27 +460,21 @@ public record Config(
         return tree.settings(gossip.interval());
     }
 
-    /** Returns the gossip settings. A tree spreads updates along its branches, so gossip there only repairs gaps. */
-    private static GossipSettings rounds(Swarm swarm, GossipConfig gossip) {
-        GossipSettings settings = gossip.settings();
-        return swarm.topology == Topology.FLAT ? settings : settings.withQuiet(0, settings.quietIntervalNanosMax());
-    }
-
-    /** Returns the send limit for the configured topology. */
-    private SendBudget allowance() {
-        long intervalNanos = gossip.interval().nanos();
-        return swarm.topology == Topology.FLAT
-                ? SendBudget.ofDatagrams(transport.datagramsMax(), intervalNanos)
-                : hierarchy().spread().allowance(intervalNanos);
+    /** Returns the factory of the configured agent. */
+    public AgentFactory factory() {
+        SendBudget allowance = SendBudget.ofDatagrams(
+                transport.datagramsMax(), gossip.interval().nanos());
+        Settings flat = new Settings(
+                gossip.settings(),
+                membership.settings(),
+                limits.limits(),
+                allowance,
+                agent.leave().nanos());
+        return new AgentFactory(flat, hierarchy(), hierarchical());
     }
 
     /** Returns the settings of the protocol kernel. */
     public Settings settings() {
-        return new Settings(
-                rounds(swarm, gossip),
-                membership.settings(),
-                limits.limits(),
-                allowance(),
-                agent.leave().nanos());
+        return factory().settings();
     }
 }

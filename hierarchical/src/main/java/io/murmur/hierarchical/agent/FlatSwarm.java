@@ -5,6 +5,7 @@ import io.murmur.hierarchical.bridge.FlatSide;
 import io.murmur.hierarchical.gather.query.SignedQuery;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.legacy.MarkerKey;
 import io.murmur.hierarchical.merging.MergingExtension;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.protocol.host.AgentContext;
@@ -18,8 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a flat swarm: voting, and the agent's part in a switch to a tree. */
 public final class FlatSwarm extends MergingExtension implements LegacyAware, Decider {
-    private final FlatSide side;
-    private final VotingProtocols voting;
+    private final FormationSettings tree;
+    /** Null until the agent meets a marker or a datagram of a tree. */
+    private @Nullable FlatSide side;
+    /** Null unless the agent takes part in decisions or censuses. */
+    private @Nullable VotingProtocols voting;
 
     /**
      * Creates the extension.
@@ -29,8 +33,8 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
      */
     public FlatSwarm(AgentContext local, FormationSettings tree, @Nullable Decisions decisions) {
         super(local);
-        this.side = new FlatSide(local, tree);
-        this.voting = new VotingProtocols(local, decisions);
+        this.tree = tree;
+        this.voting = decisions == null ? null : new VotingProtocols(local, decisions);
     }
 
     /** Signs this agent's answer for the whole swarm, which needs no gather. */
@@ -41,20 +45,38 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
 
     @Override
     public VotingProtocols voting() {
+        if (voting == null) {
+            voting = new VotingProtocols(local, null);
+        }
         return voting;
+    }
+
+    private FlatSide side() {
+        if (side == null) {
+            side = new FlatSide(local, tree);
+        }
+        return side;
+    }
+
+    private void onPossibleMarker(Entry entry) {
+        if (MarkerKey.FLAT.matches(entry)) {
+            side().onMarker(entry);
+        }
     }
 
     @Override
     public List<LegacyEvidence> legacyEvidence() {
-        LegacyEvidence evidence = side.evidence();
+        LegacyEvidence evidence = side == null ? null : side.evidence();
         return evidence == null ? List.of() : List.of(evidence);
     }
 
     @Override
     public void start() {
         local.state().forEach(Scope.SWARM, this::onPossiblePart);
-        side.start();
-        voting.start();
+        MarkerKey.restore(local, this::onPossibleMarker);
+        if (voting != null) {
+            voting.start();
+        }
     }
 
     /** A flat agent takes no part in elections, so it must not enter a group of the tree. */
@@ -65,7 +87,7 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
 
     @Override
     public void receivedFromOtherGroup(DatagramReader datagram, Reply reply) {
-        side.onTreeDatagram(datagram, reply.to());
+        side().onTreeDatagram(datagram, reply.to());
     }
 
     /** During a switch, the tree may have groups that this agent cannot see. */
@@ -77,33 +99,39 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
     @Override
     public void onEntryApplied(Entry entry) {
         onPossiblePart(entry);
-        side.onEntryApplied(entry);
-        voting.onEntry(entry);
+        onPossibleMarker(entry);
+        if (voting != null) {
+            voting.onEntry(entry);
+        }
     }
 
     @Override
     public void dropped(Entry entry) {
-        voting.onDropped(entry);
+        if (voting != null) {
+            voting.onDropped(entry);
+        }
     }
 
     @Override
     public void receive(int index, DatagramReader datagram, Reply reply) {
-        voting.receive(datagram.body(index), datagram.sender(), reply);
+        voting().receive(datagram.body(index), datagram.sender(), reply);
     }
 
     @Override
     public void fire(long token) {
         if (Timer.kind(token) == TimerKinds.BRIDGE) {
-            side.fire();
+            side().fire();
         } else if (Timer.kind(token) == TimerKinds.MERGING || Timer.kind(token) == TimerKinds.COUNTERS) {
             merging().fire(token);
         } else {
-            voting.fire(token);
+            voting().fire(token);
         }
     }
 
     @Override
     public void settle() {
-        voting.settle();
+        if (voting != null) {
+            voting.settle();
+        }
     }
 }

@@ -18,6 +18,7 @@ import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.index.ServiceIndex;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.legacy.MarkerKey;
 import io.murmur.hierarchical.merging.MergingExtension;
 import io.murmur.hierarchical.reshape.LeaderDuties;
 import io.murmur.hierarchical.spread.TreeDissemination;
@@ -64,7 +65,9 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     private @Nullable Values values;
     /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
     private @Nullable Startup startup;
-    /** Null if the swarm cannot have flat agents. */
+    /** The settings of flat agents; null if the swarm cannot have any. */
+    private @Nullable Settings flatSettings;
+    /** Null until the agent seeks a group, or meets a datagram or a marker of the flat swarm. */
     private @Nullable FlatBridge bridge;
 
     /**
@@ -174,8 +177,15 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     /** Lets the agent share its swarm with flat agents that have these settings. Must precede the start. */
     public Hierarchy bridging(Settings flat) {
-        bridge = new FlatBridge(local, flat, groups.settings().formation(), groups, treeProtocol.moves());
+        flatSettings = flat;
         return this;
+    }
+
+    /** Creates the bridge if it is needed and the swarm can have flat agents. */
+    private void openBridgeIf(boolean needed) {
+        if (needed && bridge == null && flatSettings != null) {
+            bridge = new FlatBridge(local, flatSettings, groups.settings().formation(), groups, treeProtocol.moves());
+        }
     }
 
     /** Returns whether this agent's group has a member of release 0.1 or 0.2. */
@@ -258,6 +268,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             voting.start();
         }
         treeProtocol.legacy().start();
+        MarkerKey.restore(local, entry -> openBridgeIf(FlatBridge.isMarker(entry)));
         bridged(FlatBridge::start);
         Descriptor group = tree().unit(0);
         if (group == null) {
@@ -287,6 +298,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     @Override
     public boolean intercepts(DatagramReader datagram, Endpoint from) {
+        openBridgeIf(datagram.group() == 0);
         return bridge != null && bridge.receive(datagram, from.address());
     }
 
@@ -336,6 +348,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         boolean seeks = local.group() == 0;
         if (seeks) {
             treeProtocol.moves().finder().seek(seed);
+            openBridgeIf(true);
             bridged(flat -> flat.probe(seed));
         }
         return seeks;
@@ -386,6 +399,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             keeper().onApplied(entry);
         }
         treeProtocol.legacy().onEntryApplied(entry);
+        openBridgeIf(FlatBridge.isMarker(entry));
         if (bridge != null) {
             bridge.onEntryApplied(entry);
         }

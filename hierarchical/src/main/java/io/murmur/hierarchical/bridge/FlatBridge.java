@@ -5,6 +5,7 @@ import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.join.GroupMoves;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.legacy.MarkerKey;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
@@ -76,6 +77,11 @@ public final class FlatBridge {
         this.groups = groups;
         this.moves = moves;
         this.state = new SwitchState(local, formation);
+    }
+
+    /** Returns whether an entry records the progress of a switch. */
+    public static boolean isMarker(Entry entry) {
+        return MarkerKey.FLAT.matches(entry) || MarkerKey.FLAT_END.matches(entry);
     }
 
     public void start() {

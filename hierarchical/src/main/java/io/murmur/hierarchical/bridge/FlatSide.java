@@ -4,7 +4,6 @@ import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.legacy.LegacyEvidence;
 import io.murmur.hierarchical.legacy.Marker;
-import io.murmur.hierarchical.legacy.MarkerKey;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
@@ -31,20 +30,15 @@ public final class FlatSide {
         this.marker = new Marker(local, LegacyEvidence.Kind.FLAT, reportNanos);
     }
 
-    public void start() {
-        MarkerKey.restore(local, this::onEntryApplied);
-    }
-
     /** Returns the evidence that a part of the swarm is a tree, or null if there is none. */
     public @Nullable LegacyEvidence evidence() {
         return marker.evidence();
     }
 
-    public void onEntryApplied(Entry entry) {
-        if (MarkerKey.FLAT.matches(entry)) {
-            marker.update(entry);
-            schedule(0);
-        }
+    /** Records a marker of flat agents. */
+    public void onMarker(Entry entry) {
+        marker.update(entry);
+        schedule(0);
     }
 
     /** Reports changes of the marker. The timer runs only during a switch. */

@@ -1,10 +1,6 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agent.FlatSwarm;
-import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.group.FormationSettings;
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.voting.Decisions;
@@ -13,7 +9,6 @@ import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Toolkit;
@@ -53,6 +48,7 @@ final class DecisionsSwarm {
     private final IdealSignatures signatures = new IdealSignatures(hasher);
     private final Toolkit tools = new Toolkit(hasher, this::decode, Transitions.COMPUTED, _ -> true);
     private final Map<Bytes, Entry> decoded = new HashMap<>();
+    private final AgentFactory factory;
     private final Settings settings;
     private final DecisionsNetwork network;
     private final List<DecidingAgent> agents;
@@ -62,17 +58,13 @@ final class DecisionsSwarm {
     DecisionsSwarm(DecisionsPlan plan, BiConsumer<DecidingAgent, DecisionEvent.Decided> onResult) {
         this.plan = plan;
         this.onResult = onResult;
-        this.settings = settings(plan.tree());
+        Settings lan = Settings.lan();
+        this.factory = AgentFactory.of(lan.with(lan.gossip().withConvergenceSamples(0)), plan.tree());
+        this.settings = factory.settings();
         this.network = new DecisionsNetwork(plan.seed());
         this.agents = IntStream.range(0, plan.agents())
                 .mapToObj(index -> new DecidingAgent(index, this, new SimulatedDisk(State.empty(settings.limits()))))
                 .toList();
-    }
-
-    private static Settings settings(@Nullable HierarchySettings tree) {
-        Settings lan = Settings.lan();
-        GossipSettings gossip = lan.gossip().withConvergenceSamples(0);
-        return lan.with(tree == null ? gossip : gossip.withQuiet(0, gossip.quietIntervalNanosMax()));
     }
 
     /** Agents share equal entries, so that each one is hashed once. */
@@ -106,10 +98,7 @@ final class DecisionsSwarm {
             decisions.countersigningWith(
                     signatures.countersigner(index, countersign.forging().contains(index)));
         }
-        HierarchySettings tree = plan.tree();
-        return tree == null
-                ? new FlatSwarm(local, FormationSettings.lan(), decisions)
-                : new Hierarchy(local, tree, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE, decisions);
+        return factory.extension(local, KnownTree.NONE, disk.elections(), ValueInterner.NONE, decisions);
     }
 
     private static Address address(int index) {

@@ -1,17 +1,20 @@
 package io.murmur.sim.decide;
 
+import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.store.InMemoryElectionStore;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The data directory of a simulated agent. Every write is immediately durable. */
 final class SimulatedDisk implements DecisionStore {
     private final Map<String, Bytes> decisions = new TreeMap<>();
+    private InMemoryElectionStore elections = new InMemoryElectionStore();
     private State state;
     private long lastVersion = Version.NEVER;
     private long nextIncarnation;
@@ -32,6 +35,7 @@ final class SimulatedDisk implements DecisionStore {
     SimulatedDisk copy() {
         SimulatedDisk copy = new SimulatedDisk(state);
         copy.decisions.putAll(decisions);
+        copy.elections = elections.copy();
         copy.lastVersion = lastVersion;
         copy.nextIncarnation = nextIncarnation;
         copy.knownBlocks = knownBlocks;
@@ -45,6 +49,10 @@ final class SimulatedDisk implements DecisionStore {
 
     long knownBlocks() {
         return knownBlocks;
+    }
+
+    ElectionStore elections() {
+        return elections;
     }
 
     State state() {

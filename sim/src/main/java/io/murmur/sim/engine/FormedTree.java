@@ -3,21 +3,17 @@ package io.murmur.sim.engine;
 import io.murmur.hierarchical.agent.ElectedStart;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.election.ElectedTerm;
-import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Zone;
-import io.murmur.sim.program.Voters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +21,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A tree of groups that is already formed. Consecutive agents share a group, and consecutive groups share a unit. The
@@ -36,7 +31,6 @@ final class FormedTree {
 
     private final Population population;
     private final HierarchySettings settings;
-    private final ValueInterner sharing;
     private final GroupLayout layout;
     private final int agents;
     private final int groups;
@@ -49,16 +43,10 @@ final class FormedTree {
     private final List<Roster> rosters;
     private final List<List<KnownTree>> views = new ArrayList<>();
 
-    FormedTree(
-            Population population,
-            HierarchySettings settings,
-            ValueInterner sharing,
-            GroupLayout layout,
-            Plan.Start start) {
+    FormedTree(Population population, HierarchySettings settings, GroupLayout layout, Plan.Start start) {
         this.elected = start == Plan.Start.AT_REST;
         this.population = population;
         this.settings = settings;
-        this.sharing = sharing;
         this.layout = layout;
         this.agents = layout.agents();
         this.groups = layout.groups();
@@ -240,14 +228,12 @@ final class FormedTree {
         return rosters.get(groupOf(index));
     }
 
-    /** Returns an agent's hierarchy extension, backed by {@code store}. */
-    Extension.Factory of(int index, ElectionStore store, @Nullable Voters voters) {
+    /** Returns an agent's initial view of the tree. */
+    KnownTree view(int index) {
         int group = groupOf(index);
         List<KnownTree> known = views.get(group);
         int rank = rank(index - first(group), group);
-        KnownTree view = known.get(Math.min(rank, known.size() - 1));
-        return local -> new Hierarchy(
-                local, settings, view, store, sharing, voters == null ? null : voters.decisions(local, index));
+        return known.get(Math.min(rank, known.size() - 1));
     }
 
     private int rank(int number, int group) {

@@ -1,7 +1,5 @@
 package io.murmur.sim.engine;
 
-import io.murmur.sim.load.LoadCounters;
-import io.murmur.sim.load.MachinePlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

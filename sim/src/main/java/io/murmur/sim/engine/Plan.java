@@ -1,9 +1,9 @@
 package io.murmur.sim.engine;
 
+import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.facts.FactPlan;
-import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.PairKeys;
 import io.murmur.sim.program.SwarmPrograms;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param agents the number of initial agents, which already know each other
  * @param capacity the maximum number of agents, including those that join later; at least {@code agents}
- * @param settings every agent's settings
+ * @param settings every agent's settings, which are adapted to a tree
  * @param hierarchy every agent's tree settings; null for a flat swarm
  * @param timing the time model
  * @param seed the seed of all randomness
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param start the state in which the initial agents start
  * @param facts the facts that are in place if they start at rest
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
- * @param extended whether flat agents run the extension of a real one, which gossip alone does not need
  * @param machines the machines on which the agents run
  * @param programs the programs that the agents run, or null
  */
@@ -42,7 +41,6 @@ public record Plan(
         Start start,
         FactPlan facts,
         int pairsMax,
-        boolean extended,
         MachinePlan machines,
         @Nullable SwarmPrograms programs) {
     /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
@@ -91,6 +89,7 @@ public record Plan(
         if (threads < 1 || shardSize < 1 || shardSize > SHARD_SIZE_MAX) {
             throw new IllegalArgumentException(threads + " threads, " + shardSize + " agents per shard");
         }
+        settings = AgentFactory.of(settings, hierarchy).settings();
     }
 
     /** Creates a plan whose tree, if any, starts without leaders. */
@@ -117,7 +116,6 @@ public record Plan(
                 Start.FORMED,
                 FactPlan.NONE,
                 0,
-                false,
                 MachinePlan.NONE,
                 null);
     }
@@ -145,7 +143,6 @@ public record Plan(
                 another,
                 facts,
                 max,
-                extended,
                 machines,
                 programs);
     }
@@ -173,6 +170,10 @@ public record Plan(
     @Nullable
     Voters voters() {
         return programs == null ? null : programs.voters();
+    }
+
+    AgentFactory factory() {
+        return AgentFactory.of(settings, hierarchy);
     }
 
     Layout layout() {

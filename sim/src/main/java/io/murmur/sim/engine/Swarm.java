@@ -16,10 +16,10 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sim.load.LoadCounters;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
+import io.murmur.sim.store.InMemoryElectionStore;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Swarm implements AutoCloseable {
     private final WorkerPool workers;
     private final Timing timing;
     private final IdealSigner seals;
-    private final AgentFactory factory;
+    private final AgentStarter starter;
     /** Null in a flat swarm. */
     private final @Nullable GroupLayout tree;
     /** Null unless datagrams are timestamped. */
@@ -76,8 +76,8 @@ public final class Swarm implements AutoCloseable {
         }
         timing.attach(workers);
         seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
-        factory = new AgentFactory(plan, population, seals);
-        factory.equip(shards);
+        starter = new AgentStarter(plan, population, seals);
+        starter.equip(shards);
         tree = plan.hierarchy() == null || plan.agents() == 0 ? null : GroupLayout.of(plan.agents());
     }
 
@@ -97,10 +97,10 @@ public final class Swarm implements AutoCloseable {
         if (plan.agents() == 0) {
             return;
         }
-        FormedTree formed = factory.formedTree();
+        FormedTree formed = starter.formedTree();
         Roster fullRoster = formed == null ? population.roster(0, plan.agents()) : Roster.empty();
         timing.command();
-        workers.each(shard -> factory.populate(shard, formed, fullRoster, nowNanos()));
+        workers.each(shard -> starter.populate(shard, formed, fullRoster, nowNanos()));
     }
 
     // --- commands and faults ----------------------------------------------------------------------------------------
@@ -236,7 +236,7 @@ public final class Swarm implements AutoCloseable {
     public void setDiskFull(int index, boolean full) {
         Agent agent = agent(index);
         if (agent != null) {
-            factory.disk(index, agent, full, running(index));
+            starter.disk(index, agent, full, running(index));
         }
     }
 
@@ -267,7 +267,7 @@ public final class Swarm implements AutoCloseable {
         Shard shard = shardOf(index);
         Agent before = shard.agent(localIndex(index));
         Agent resumed = kept ? before : null;
-        shard.install(localIndex(index), factory.next(shard, index, before, kept));
+        shard.install(localIndex(index), starter.next(shard, index, before, kept));
         if (clocks != null) {
             clocks.set(index, 0);
         }
@@ -360,7 +360,7 @@ public final class Swarm implements AutoCloseable {
 
     /** Returns the interner that all agents share. */
     public ValueInterner interner() {
-        return factory.interner();
+        return starter.interner();
     }
 
     public Population population() {
@@ -469,7 +469,7 @@ public final class Swarm implements AutoCloseable {
     }
 
     private SwarmSnapshot snapshot() {
-        return new SwarmSnapshot(this, shards, workers, timing, factory);
+        return new SwarmSnapshot(this, shards, workers, timing, starter);
     }
 
     /** The checkpointed state that belongs to no shard. */

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Saves a swarm between intervals, or restores it into a swarm without agents. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing timing, AgentFactory factory) {
+record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing timing, AgentStarter starter) {
     /** The packages of values that agents share. Every other kernel object belongs to a single agent. */
     private static final Set<String> SHARED = Set.of(
             "io.murmur.protocol.merkle",
@@ -30,11 +30,11 @@ record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing tim
 
     void write(ObjectGraph graph, Output to) {
         graph.registerExternal(swarm);
-        factory.registerExternals(shards, graph);
+        starter.registerExternals(shards, graph);
         graph.write(to, timing.snapshot());
         graph.write(to, swarm.globals());
         graph.write(to, workers.inFlight());
-        graph.write(to, factory.snapshot());
+        graph.write(to, starter.snapshot());
         for (Shard shard : shards) {
             graph.write(to, shard.snapshot());
             for (int local = 0; local < shard.count(); local++) {
@@ -46,13 +46,13 @@ record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing tim
 
     void read(ObjectGraph graph, Input from) {
         graph.registerExternal(swarm);
-        factory.registerExternals(shards, graph);
+        starter.registerExternals(shards, graph);
         timing.restore(graph.read(from));
         swarm.globals(graph.read(from));
         for (Outbox.InFlight datagram : graph.<Outbox.InFlight[]>read(from)) {
             workers.caller().outbox.restore(datagram);
         }
-        factory.restore(graph.read(from));
+        starter.restore(graph.read(from));
         for (Shard shard : shards) {
             shard.restore(graph.<ShardSnapshot>read(from));
             for (int local = 0; local < shard.count(); local++) {

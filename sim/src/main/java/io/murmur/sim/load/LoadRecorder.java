@@ -3,9 +3,14 @@ package io.murmur.sim.load;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.LoadCounters;
+import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** Samples the load of a swarm on machines once a simulated second. */
 public final class LoadRecorder {
@@ -57,6 +62,22 @@ public final class LoadRecorder {
 
     private static boolean isLeaderless(TreeView view) {
         return view.memberships().isEmpty() || view.cutOff();
+    }
+
+    /** Returns a violation for the busiest second, if it exceeds a limit on datagrams per agent. 0 is no limit. */
+    public List<Violation> violations(int datagramsMax) {
+        return samples.stream()
+                .filter(sample -> datagramsMax > 0 && sample.datagramsPerAgent() > datagramsMax)
+                .max(Comparator.comparingDouble(LoadSample::datagramsPerAgent))
+                .map(peak -> String.format(
+                        Locale.ROOT,
+                        "the mean agent sent %.1f datagrams in second %d, more than %d",
+                        peak.datagramsPerAgent(),
+                        peak.second(),
+                        datagramsMax))
+                .map(what -> new Violation("datagramsPerSecondMax", swarm.rounds(), what))
+                .stream()
+                .toList();
     }
 
     /** Returns the samples so far; none unless the agents run on machines. */

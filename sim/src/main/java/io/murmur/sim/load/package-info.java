@@ -1,4 +1,4 @@
-/** Machines with limited CPU: their description, and their load over time. */
+/** Samples the load of machines with limited CPU over time. */
 @NullMarked
 package io.murmur.sim.load;
 

@@ -269,7 +269,6 @@ public final class Simulation {
                 scenario.bootstrap().isAtRest() ? Plan.Start.AT_REST : Plan.Start.FORMED,
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
-                scenario.needsExtension(),
                 scenario.machines(),
                 programs);
     }
@@ -469,6 +468,7 @@ public final class Simulation {
         List<Violation> all = new ArrayList<>(checkers.violations());
         all.addAll(watchers.falseVerdicts(scenario));
         all.addAll(missed);
+        all.addAll(load.violations(scenario.expectations().datagramsPerSecondMax()));
         all.addAll(operations == null ? List.of() : operations.violations());
         all.addAll(watchers.patterns().violations(swarm.rounds()));
         return all;

@@ -273,7 +273,7 @@ final class UpdateTracker {
 
     /** Returns how many live agents had the most recently polled update. */
     long holders() {
-        return holders;
+        return Math.min(holders, live); // holders may have stopped since
     }
 
     long live() {

@@ -51,7 +51,11 @@ final class ExpectationKeys {
             Key.integer(
                     "leaderlessRoundsMax",
                     0,
-                    "the total rounds for which such a group or unit may lack an acting leader"));
+                    "the total rounds for which such a group or unit may lack an acting leader"),
+            Key.integer(
+                    "datagramsPerSecondMax",
+                    0,
+                    "with `machines`, the datagrams that the mean agent may send in any second of the run"));
 
     private ExpectationKeys() {}
 }

@@ -25,6 +25,7 @@ package io.murmur.sim.scenario;
  * @param patterns the only kind of pattern that the first agent may detect, {@link #NO_PATTERN} or {@link #ANY}
  * @param noGroupDivided every honest agent stays in its group and units, unless a liar leads one of them
  * @param leaderlessRoundsMax the total rounds for which such a group or unit may lack an acting leader
+ * @param datagramsPerSecondMax on machines, the datagrams per running agent in any second of the run
  */
 public record Expectations(
         boolean heldByAllLive,
@@ -43,7 +44,8 @@ public record Expectations(
         boolean writesSurvive,
         String patterns,
         boolean noGroupDivided,
-        int leaderlessRoundsMax) {
+        int leaderlessRoundsMax,
+        int datagramsPerSecondMax) {
     /** Disables the check of patterns. */
     public static final String ANY = "any";
 
@@ -87,6 +89,7 @@ public record Expectations(
                 false,
                 ANY,
                 false,
+                0,
                 0);
     }
 

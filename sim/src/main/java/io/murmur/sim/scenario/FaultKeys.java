@@ -183,7 +183,7 @@ final class FaultKeys {
                     "from: 10, to: 60, share: 0.8",
                     FROM,
                     TO,
-                    Key.share("share", "the fraction of every core that it takes, below 1"),
+                    Key.decimal("share", 0.5, 1, "the fraction of every core that it takes, below 1"),
                     REGION),
             kind(
                     "disk",

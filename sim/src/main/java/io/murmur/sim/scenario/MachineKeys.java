@@ -1,8 +1,8 @@
 package io.murmur.sim.scenario;
 
-import static io.murmur.sim.load.MachinePlan.NONE;
+import static io.murmur.sim.engine.MachinePlan.NONE;
 
-import io.murmur.sim.load.MachinePlan;
+import io.murmur.sim.engine.MachinePlan;
 
 /** The keys under {@code machines}. */
 final class MachineKeys {

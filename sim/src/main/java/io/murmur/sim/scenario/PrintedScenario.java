@@ -27,6 +27,7 @@ public final class PrintedScenario {
         printed.group(ScenarioKeys.WORKLOAD);
         printed.group(ProgramKeys.PROGRAM);
         printed.group(NetworkKeys.NETWORK);
+        printed.group(MachineKeys.MACHINES);
         printed.group(OperationKeys.FACTS);
         printed.list(OperationKeys.KEY);
         printed.list(FaultKeys.KEY);

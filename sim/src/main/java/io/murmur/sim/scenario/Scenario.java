@@ -3,15 +3,14 @@ package io.murmur.sim.scenario;
 import static io.murmur.sim.engine.Plan.ELECTED_AGENTS_MAX;
 import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
 
+import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.host.SendBudget;
+import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.liar.Behaviour;
-import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.Ways;
 import io.murmur.sim.oracle.Theory;
@@ -67,8 +66,6 @@ public record Scenario(
     private static final int JOIN_ROUNDS = 25;
     /** The rounds that a tree gets to form. */
     private static final int FORM_ROUNDS = 150;
-    /** The interval between state comparisons when updates spread along a tree. */
-    private static final long QUIET_NANOS = 8_000_000_000L;
 
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
@@ -226,9 +223,6 @@ public record Scenario(
         if (facts.perAgent() > 0 && !facts.equals(others.facts)) {
             throw new IllegalArgumentException("the saved swarm has other facts than the scenario");
         }
-        if (needsExtension() && !others.needsExtension() && others.topology == Topology.FLAT) {
-            throw new IllegalArgumentException("the saved swarm's agents run only gossip, but the scenario needs more");
-        }
         if (machines.isSet() && !machines.equals(others.machines)) {
             throw new IllegalArgumentException("the saved swarm has other machines than the scenario");
         }
@@ -339,14 +333,7 @@ public record Scenario(
 
     /** Returns the settings of all agents. In a tree, the send limit comes from the tree's settings. */
     public Settings settings() {
-        Settings tuned = tuning.settings(fanout);
-        HierarchySettings tree = hierarchy();
-        if (tree == null) {
-            return tuned;
-        }
-        GossipSettings gossip = tuned.gossip().withQuiet(0, QUIET_NANOS);
-        SendBudget allowance = tree.spread().allowance(gossip.intervalNanos());
-        return new Settings(gossip, tuned.membership(), tuned.limits(), allowance, tuned.leaveNanos());
+        return AgentFactory.of(tuning.settings(fanout), hierarchy()).settings();
     }
 
     /** Returns the settings of the tree, or null in a flat swarm. */
@@ -357,11 +344,6 @@ public record Scenario(
     /** Returns whether agents publish facts, or are asked to do anything. */
     public boolean hasOperations() {
         return facts.perAgent() > 0 || !operations.isEmpty();
-    }
-
-    /** Returns whether flat agents need more than gossip and membership. */
-    public boolean needsExtension() {
-        return workload.merging().perRound() > 0;
     }
 
     /** Returns whether latencies are set, but the timing ignores them. */

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.sim.load.MachinePlan;
+import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.merging.MergingPlan;
 import io.murmur.sim.network.Regions;
 import java.util.ArrayList;
@@ -118,6 +118,11 @@ final class ScenarioValidator {
         require(expected.oneTreeWithinRounds() > 0, "oneTreeWithinRounds", tree, "the swarm is flat");
         require(expected.noGroupDivided(), "noGroupDivided", tree, "the swarm is flat");
         require(expected.leaderlessRoundsMax() > 0, "leaderlessRoundsMax", tree, "the swarm is flat");
+        require(
+                expected.datagramsPerSecondMax() > 0,
+                "datagramsPerSecondMax",
+                scenario.machines().isSet(),
+                "there are no machines");
         require(expected.nearbyMates() > 0, "nearbyMates", tree, "the swarm is flat");
     }
 

@@ -10,7 +10,6 @@ import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.sim.facts.FactPlan;
-import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import java.util.Arrays;
@@ -48,7 +47,6 @@ class ElectedStartScenarioTest {
                 Plan.Start.AT_REST,
                 FactPlan.NONE,
                 0,
-                false,
                 MachinePlan.NONE,
                 null);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {

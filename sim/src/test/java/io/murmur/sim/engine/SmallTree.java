@@ -10,7 +10,6 @@ import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sim.facts.FactPlan;
-import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.scenario.Bootstrap;
@@ -69,7 +68,6 @@ final class SmallTree implements AutoCloseable {
                 Plan.Start.AT_REST,
                 FactPlan.NONE,
                 0,
-                false,
                 MachinePlan.NONE,
                 null));
     }

@@ -17,12 +17,12 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sim.engine.EventSink;
+import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.facts.FactPlan;
-import io.murmur.sim.load.MachinePlan;
 import io.murmur.sim.operation.OperationResult.Verdict;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
@@ -65,7 +65,6 @@ class GatherJudgeTest {
                 Plan.Start.AT_REST,
                 facts,
                 0,
-                false,
                 MachinePlan.NONE,
                 null);
         return new Swarm(plan, sinks);

@@ -56,7 +56,7 @@ class SavedRunScenarioTest {
     @ParameterizedTest
     @MethodSource("ready")
     void aResumedRunHasTheSameResult(String name) {
-        Scenario scenario = ScenarioReader.read(name);
+        Scenario scenario = ReadyScenarios.read(name);
         Path file = directory.resolve(name);
         int middle = 1 + scenario.quiescentFrom() / 2;
         Result uninterrupted = Simulation.run(

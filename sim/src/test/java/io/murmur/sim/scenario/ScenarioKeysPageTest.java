@@ -39,6 +39,7 @@ class ScenarioKeysPageTest {
                 ScenarioKeys.WORKLOAD,
                 OperationKeys.FACTS,
                 NetworkKeys.NETWORK,
+                MachineKeys.MACHINES,
                 ExpectationKeys.EXPECTATIONS)) {
             mappings.add(new Mapping(group.name() + ": {zzz: 1}", group.keys()));
         }
@@ -68,7 +69,16 @@ class ScenarioKeysPageTest {
         String message = String.valueOf(
                 assertThrows(ScenarioException.class, () -> ScenarioReader.parse("test", "test.yaml", mapping.text)));
         List<String> sections = List.of(
-                "kind", "settings", "network", "workload", "program", "facts", "operations", "faults", "expectations");
+                "kind",
+                "settings",
+                "network",
+                "machines",
+                "workload",
+                "program",
+                "facts",
+                "operations",
+                "faults",
+                "expectations");
         List<String> known = Stream.of(message.replaceAll("(?s).*expected one of |; did you mean.*", "")
                         .split(", "))
                 .filter(name -> !sections.contains(name))
@@ -85,8 +95,11 @@ class ScenarioKeysPageTest {
 
     @Test
     void everyExampleInThePrintedScenarioIsValid() {
-        String all =
-                PrintedScenario.text().replaceAll("(?m)^( *)#(?=\\S)", "$1").replace("topology: flat\n", TREE);
+        String all = PrintedScenario.text()
+                .replaceAll("(?m)^( *)#(?=\\S)", "$1")
+                .replace("topology: flat\n", TREE)
+                .replace("timing: lockstep\n", "timing: network\n")
+                .replace("  agents: 0\n", "  agents: 10\n");
         Scenario scenario = parse(all);
         assertEquals(
                 FaultKeys.KINDS.size(),

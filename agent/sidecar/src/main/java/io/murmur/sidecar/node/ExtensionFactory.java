@@ -2,8 +2,6 @@ package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
 import io.murmur.hierarchical.agent.Decider;
-import io.murmur.hierarchical.agent.FlatSwarm;
-import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.census.CensusHost;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
@@ -20,7 +18,7 @@ import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.Store;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the protocol that an agent runs alongside gossip: groups, decisions, both or neither, as configured. */
+/** Creates the configured extension with the agent's data directory and keys. */
 final class ExtensionFactory {
     private final Store store;
     private final VoteSignatures signatures = new VoteSignatures();
@@ -45,19 +43,11 @@ final class ExtensionFactory {
     }
 
     private static Extension extension(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {
-        return config.hierarchical()
-                ? groups(config, store, local, decisions)
-                : new FlatSwarm(local, config.hierarchy().formation(), decisions);
+        return config.factory().extension(local, KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions);
     }
 
     private CensusHost censusHost(CensusBoard board) {
         return new AgentCensusHost(store.owner(), authority, signatures, store.decisions(), board);
-    }
-
-    private static Extension groups(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {
-        return new Hierarchy(
-                        local, config.hierarchy(), KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions)
-                .bridging(config.settings());
     }
 
     private Decisions decisions(AgentContext local) {

@@ -1,17 +1,14 @@
 package io.murmur.sim.engine;
 
 import com.github.benmanes.caffeine.cache.Interner;
-import io.murmur.hierarchical.agent.FlatSwarm;
+import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
-import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
@@ -28,6 +25,7 @@ import io.murmur.sim.facts.FactEntries.Fact;
 import io.murmur.sim.interning.SharedTools;
 import io.murmur.sim.program.Voters;
 import io.murmur.sim.snapshot.ObjectGraph;
+import io.murmur.sim.store.InMemoryElectionStore;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,8 +34,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a swarm's agents: the initial ones, those that join and those that restart. */
-final class AgentFactory {
+/** Starts a swarm's agents: the initial ones, those that join and those that restart. */
+final class AgentStarter {
     private static final String PACKAGE_PREFIX = "io.murmur.";
     private static final SeedList NO_SEEDS = SeedList.of(List.of());
 
@@ -45,6 +43,7 @@ final class AgentFactory {
     private static final long FACTS_VERSION = Version.of(Swarm.EPOCH_NANOS / 1_000_000 - 60_000, 0);
 
     private final Plan plan;
+    private final AgentFactory factory;
     private final Population population;
     private final IdealSigner seals;
     private final State empty;
@@ -54,7 +53,7 @@ final class AgentFactory {
     private final State initial;
 
     private final ValueInterner interner = new WeakInterner();
-    /** The election stores of restarted agents, by agent index. */
+    /** The election stores of restarted agents, by agent index. Agents that never restart need none. */
     private final Map<Integer, InMemoryElectionStore> restartedStores = new HashMap<>();
 
     private final Disks disks = new Disks();
@@ -72,8 +71,9 @@ final class AgentFactory {
         }
     }
 
-    AgentFactory(Plan plan, Population population, IdealSigner seals) {
+    AgentStarter(Plan plan, Population population, IdealSigner seals) {
         this.plan = plan;
+        this.factory = plan.factory();
         this.population = population;
         this.seals = seals;
         this.empty = State.empty(plan.settings().limits());
@@ -107,7 +107,7 @@ final class AgentFactory {
         List<Object> shared = new ArrayList<>(
                 List.of(plan, plan.conditions(), population, seals, interner, disks, this, ElectionStore.FORGETFUL));
         components(plan.settings(), shared);
-        components(plan.hierarchy(), shared);
+        components(factory, shared);
         for (Shard shard : shards) {
             shared.addAll(List.of(shard, shard.signer(), store(shard)));
             components(shard.tools(), shared);
@@ -150,7 +150,7 @@ final class AgentFactory {
         HierarchySettings hierarchy = plan.hierarchy();
         return hierarchy == null
                 ? null
-                : new FormedTree(population, hierarchy, interner, GroupLayout.of(plan.agents()), plan.start());
+                : new FormedTree(population, hierarchy, GroupLayout.of(plan.agents()), plan.start());
     }
 
     /** Returns the election store of a shard's initial agents. */
@@ -182,7 +182,8 @@ final class AgentFactory {
             Roster roster = formed == null ? all : formed.roster(index);
             state = atRest && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
             last = roster;
-            Extension.Factory extension = formed == null ? flat(index) : formed.of(index, store(shard), voters);
+            Extension.Factory extension =
+                    extension(index, formed == null ? KnownTree.NONE : formed.view(index), store(shard));
             long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
             shard.install(local, agent(shard, index, 0, version, roster, state, extension));
             shard.execute(local, nowNanos, agent -> {
@@ -234,7 +235,7 @@ final class AgentFactory {
             }
         }
         Roster alone = Roster.of(List.of(population.member(index, incarnation)));
-        return agent(shard, index, incarnation, lastVersion, alone, state, newcomer(index, store));
+        return agent(shard, index, incarnation, lastVersion, alone, state, extension(index, KnownTree.NONE, store));
     }
 
     private Agent agent(
@@ -250,7 +251,7 @@ final class AgentFactory {
                 shard.signer(),
                 population.randomSeed(index, incarnation),
                 lastVersion);
-        return new Agent(identity, plan.settings(), shard, shard.tools(), roster, state, empty, extension);
+        return new Agent(identity, factory.settings(), shard, shard.tools(), roster, state, empty, extension);
     }
 
     /** Returns a store with an agent's persisted group and election state. */
@@ -259,25 +260,12 @@ final class AgentFactory {
             return ElectionStore.FORGETFUL;
         }
         InMemoryElectionStore memory = restartedStores.computeIfAbsent(index, first -> new InMemoryElectionStore());
-        memory.restore(saved);
+        memory.restore(saved.elections(), saved.group(), saved.term());
         return memory;
     }
 
-    /** Returns the extension for an agent that does not know the tree yet. */
-    private Extension.Factory newcomer(int index, ElectionStore store) {
-        HierarchySettings hierarchy = plan.hierarchy();
-        return hierarchy == null
-                ? flat(index)
-                : local -> new Hierarchy(local, hierarchy, KnownTree.NONE, store, interner, decisions(local, index));
-    }
-
-    private Extension.Factory flat(int index) {
-        return plan.extended() || voters != null
-                ? local -> new FlatSwarm(local, FormationSettings.lan(), decisions(local, index))
-                : Extension.Factory.NONE;
-    }
-
-    private @Nullable Decisions decisions(AgentContext local, int index) {
-        return voters == null ? null : voters.decisions(local, index);
+    private Extension.Factory extension(int index, KnownTree known, ElectionStore store) {
+        return local -> factory.extension(
+                local, known, store, interner, voters == null ? null : voters.decisions(local, index));
     }
 }

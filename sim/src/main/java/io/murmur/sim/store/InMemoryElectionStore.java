@@ -1,4 +1,4 @@
-package io.murmur.sim.engine;
+package io.murmur.sim.store;
 
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
@@ -11,11 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The persisted group and election state of an agent that restarts. It is created from the agent's state at its first
- * restart, so agents that never restart cost nothing.
- */
-final class InMemoryElectionStore implements ElectionStore {
+/** The persisted group and election state of a simulated agent. */
+public final class InMemoryElectionStore implements ElectionStore {
     private static final int PEERS_MAX = 64;
 
     private final Map<Long, HardState> elections = new LinkedHashMap<>();
@@ -23,10 +20,16 @@ final class InMemoryElectionStore implements ElectionStore {
     private SwarmTerm swarmTerm = SwarmTerm.NONE;
 
     /** Loads what was on disk when the agent stopped. */
-    void restore(Disks.Saved last) {
-        elections.putAll(last.elections());
-        group = last.group();
-        swarmTerm = last.term();
+    public void restore(Map<Long, HardState> states, long lastGroup, SwarmTerm term) {
+        elections.putAll(states);
+        group = lastGroup;
+        swarmTerm = term;
+    }
+
+    public InMemoryElectionStore copy() {
+        InMemoryElectionStore copy = new InMemoryElectionStore();
+        copy.restore(elections, group, swarmTerm);
+        return copy;
     }
 
     @Override
@@ -63,8 +66,13 @@ final class InMemoryElectionStore implements ElectionStore {
         return swarmTerm;
     }
 
+    @Override
+    public void swarmTerm(SwarmTerm term) {
+        swarmTerm = term;
+    }
+
     /** Returns the addresses of some members that an agent considered live when it stopped. */
-    static List<Address> peers(Agent last) {
+    public static List<Address> peers(Agent last) {
         List<Address> peers = new ArrayList<>();
         last.roster().any(member -> {
             if (member.status().live() && member.id() != last.id()) {

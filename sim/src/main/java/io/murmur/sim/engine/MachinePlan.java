@@ -1,4 +1,4 @@
-package io.murmur.sim.load;
+package io.murmur.sim.engine;
 
 /**
  * The machines on which agents run, and the CPU time of their inputs.

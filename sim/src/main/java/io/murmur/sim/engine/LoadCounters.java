@@ -1,4 +1,4 @@
-package io.murmur.sim.load;
+package io.murmur.sim.engine;
 
 /** What machines have done since they were last sampled. */
 public final class LoadCounters {
@@ -29,19 +29,19 @@ public final class LoadCounters {
         dropped += other.dropped;
     }
 
-    long lagNanosMean() {
+    public long lagNanosMean() {
         return lagNanos / Math.max(1, inputs);
     }
 
-    long lagNanosMax() {
+    public long lagNanosMax() {
         return lagNanosMax;
     }
 
-    long busyNanos() {
+    public long busyNanos() {
         return busyNanos;
     }
 
-    long dropped() {
+    public long dropped() {
         return dropped;
     }
 }
