@@ -70,5 +70,5 @@ class ComparisonTest(unittest.TestCase):
         )
 
 
-def words(comparison: Comparison) -> list[str]:
+def words(comparison: Comparison[Build]) -> list[str]:
     return [" ".join(line.split()) for line in comparison.lines()]

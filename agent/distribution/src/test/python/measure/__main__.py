@@ -9,6 +9,8 @@ from functools import partial
 
 from measure import agents, builds, ledger, simulator
 from measure.builds import Build, Unmeasured
+from measure.fleet import command as fleet
+from measure.options import positive
 from measure.table import Comparison, Sample, row
 
 LAST_RELEASE = "1bb1b2e"
@@ -57,17 +59,12 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
     }
 
 
-def positive(text: str) -> int:
-    if not text.isdecimal() or int(text) == 0:
-        raise argparse.ArgumentTypeError(f"expected a positive integer, not {text!r}")
-    return int(text)
-
-
 def parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="murmur measure",
         description="Measures two builds in turns, and prints their medians and ratios. A BUILD is a commit, whose "
         "packages are built once and cached, or the directory of an installation or a checkout.",
+        epilog="`murmur measure fleet` takes hundreds of real agents through faults; see its --help.",
     )
     add = parser.add_argument
     add("--build", metavar="BUILD", help="what to measure; default: the packages of this checkout")
@@ -83,6 +80,8 @@ def parser() -> argparse.ArgumentParser:
 
 
 def main() -> int:
+    if sys.argv[1:2] == ["fleet"]:
+        return fleet.main(sys.argv[2:])
     arguments = parser()
     options = arguments.parse_intermixed_args()
     known = figures(options)

@@ -5,7 +5,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -59,39 +60,60 @@ def of_directory(name: str, home: Path) -> Build:
 
 
 def of_commit(name: str) -> Build:
-    try:
-        commit = output("git", "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
-    except Unmeasured:
-        raise Unmeasured(f"{name} is neither a commit nor a directory") from None
+    commit = commit_of(name)
     home = CACHE / f"installed-{commit[:7]}"
     if not home.is_dir():
-        CACHE.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory(dir=CACHE) as work:
-            sources = Path(work)
-            output("git", "archive", "--output", sources / "sources.tar", commit)
-            output("tar", "-xf", "sources.tar", cwd=sources)
+        with export(commit) as sources:
             installation = assemble(name, sources)
             shutil.copy(sources / DEBIAN_CONFIG, installation)
             installation.rename(home)
     return of_directory(name, home)
 
 
+def commit_of(name: str) -> str:
+    try:
+        return output("git", "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
+    except Unmeasured:
+        raise Unmeasured(f"{name} is neither a commit nor a directory") from None
+
+
+@contextmanager
+def export(commit: str) -> Iterator[Path]:
+    """Yields a temporary directory in the cache that has a commit's files."""
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=CACHE) as work:
+        sources = Path(work, "sources")
+        sources.mkdir()
+        output("git", "archive", "--output", Path(work, "sources.tar"), commit)
+        output("tar", "-xf", "../sources.tar", cwd=sources)
+        yield sources
+
+
 def of_checkout() -> Build:
-    sources = ["murmur", "*pom.xml", "*/src/main/*", "agent/distribution/assemble", "agent/distribution/rehearse"]
-    files = [ROOT / name for name in output("git", "ls-files", "-co", "--exclude-standard", *sources).splitlines()]
-    changed = max(file.stat().st_mtime for file in files if file.exists())
+    changed = last_change(
+        "murmur", "*pom.xml", "*/src/main/*", "agent/distribution/assemble", "agent/distribution/rehearse"
+    )
     is_current = any(archive.stat().st_mtime > changed for archive in archives(ROOT))
     return of_directory("checkout", installation_in(ROOT) if is_current else assemble("this checkout", ROOT))
 
 
+def last_change(*patterns: str) -> float:
+    files = [ROOT / name for name in output("git", "ls-files", "-co", "--exclude-standard", *patterns).splitlines()]
+    return max(file.stat().st_mtime for file in files if file.exists())
+
+
 def assemble(name: str, sources: Path) -> Path:
     print(f"murmur measure: building the packages of {name}, which takes minutes ...", file=sys.stderr)
+    maven(sources, "-Pdist", "-pl", "agent/distribution")
+    return installation_in(sources)
+
+
+def maven(sources: Path, *options: str) -> None:
+    """Packages modules and their dependencies, without tests and linter."""
     env = {"JAVA_HOME": output(ROOT / "murmur", "jdk"), "MAVEN_OPTS": "--sun-misc-unsafe-memory-access=allow"}
     # Modules of earlier releases depend on test jars, which -Dmaven.test.skip would leave out.
     tests = "-Dmaven.test.skip" if sources == ROOT else "-DskipTests"
-    options = ["-B", "-q", "-Pdist", tests, "-Dlint.skip", "-pl", "agent/distribution", "-am"]
-    output("mvn", *options, "package", cwd=sources, env=env)
-    return installation_in(sources)
+    output("mvn", "-B", "-q", tests, "-Dlint.skip", *options, "-am", "package", cwd=sources, env=env)
 
 
 def archives(sources: Path) -> list[Path]:

@@ -4,13 +4,22 @@ import math
 from collections.abc import Callable, Mapping, Sequence
 from http.client import HTTPException
 from statistics import median
+from typing import Generic, Protocol, TypeVar
 
-from measure.builds import Build, Skipped, Unmeasured
+from measure.builds import Skipped, Unmeasured
 
 Sample = Mapping[str, float]
 
 
-class Comparison:
+class Named(Protocol):
+    @property
+    def name(self) -> str: ...
+
+
+Build = TypeVar("Build", bound=Named)
+
+
+class Comparison(Generic[Build]):
     """The samples of one measurement for each build. A build that fails is left out of the later turns."""
 
     def __init__(self, builds: Sequence[Build]) -> None:
