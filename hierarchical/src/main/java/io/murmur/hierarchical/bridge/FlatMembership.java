@@ -172,7 +172,7 @@ final class FlatMembership implements Host {
     private void scheduleRound() {
         if (!roundScheduled && membership.hot() && flat.peers() > 0) {
             roundScheduled = true;
-            schedule(roundNanos, Timer.token(Timer.ROUND, 0));
+            schedule(Math.max(roundNanos, membership.delayNanos()), Timer.token(Timer.ROUND, 0));
         }
     }
 
@@ -188,7 +188,12 @@ final class FlatMembership implements Host {
                 }
             }
         }
-        membership.onRoundSent();
+        membership.onRoundSent(FANOUT);
+    }
+
+    @Override
+    public long lagNanos() {
+        return local.lagNanos();
     }
 
     @Override

@@ -149,7 +149,7 @@ public final class Agent {
                 followUp();
             }
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
-            if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX) {
+            if (sentMillis > NO_TIMESTAMP && sentMillis <= Version.MILLIS_MAX && !local.isStale()) {
                 local.clockSkew().onTimestamp(datagram.sender(), from.address(), sentMillis);
                 writes().repairVersions();
             }
@@ -169,6 +169,7 @@ public final class Agent {
         for (PendingActions pending = local.drainPending(); pending != null; pending = local.drainPending()) {
             pending.entries().forEach(writes()::write);
             pending.claims().forEach(this::claim);
+            pending.probes().forEach(membership::probe);
             claimed |= !pending.claims().isEmpty();
             extension.settle();
         }

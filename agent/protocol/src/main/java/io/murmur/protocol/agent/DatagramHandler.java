@@ -36,7 +36,11 @@ final class DatagramHandler {
             agent.gossip().merger().mergeReceived(datagram, reply);
         }
         int digest = -1;
+        boolean stale = agent.local().isStale();
         for (int i = 0; i < datagram.size(); i++) {
+            if (stale && DatagramLayout.expires(datagram.kind(i))) {
+                continue;
+            }
             if (datagram.kind(i) == DatagramLayout.DIGEST) {
                 digest = i;
             } else {

@@ -312,7 +312,7 @@ public final class ContentFetcher {
     }
 
     private boolean hasElapsed(long sinceNanos, int intervals) {
-        return local.nowNanos() - sinceNanos >= intervals * settings.intervalNanos();
+        return local.nowNanos() - sinceNanos >= intervals * local.timeoutNanos(settings.intervalNanos());
     }
 
     /** Handles a chunk, which is empty if the peer does not have the content. */
@@ -385,7 +385,7 @@ public final class ContentFetcher {
         if (fetch.polling) {
             fetch.polling = false;
             fetch.assembly.restartTimeout(local.nowNanos());
-        } else if (!fetch.assembly.timeoutElapsed(local.nowNanos(), settings.intervalNanos())) {
+        } else if (!fetch.assembly.timeoutElapsed(local.nowNanos(), local.timeoutNanos(settings.intervalNanos()))) {
             return true;
         } else if (!fetch.routed || ++fetch.timeouts >= (fetch.lastResort ? FAILOVERS_MAX : TIMEOUTS_MAX)) {
             return false;

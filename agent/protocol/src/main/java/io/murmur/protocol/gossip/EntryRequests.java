@@ -28,7 +28,8 @@ final class EntryRequests {
      * if a limit is reached.
      */
     boolean request(Reply reply, long key, long version, int peersMax) {
-        if (!local.limiter().hasBudget() || !wants.open(key, version, peersMax, local.nowNanos(), intervalNanos / 2)) {
+        if (!local.limiter().hasBudget()
+                || !wants.open(key, version, peersMax, local.nowNanos(), local.timeoutNanos(intervalNanos / 2))) {
             return false;
         }
         if (pacer != null) {
@@ -36,7 +37,7 @@ final class EntryRequests {
             if (!pacer.hasRoom(request.peer())) {
                 return pacer.defer(request);
             }
-            pacer.onSent(request, local.nowNanos() + intervalNanos);
+            pacer.onSent(request, local.nowNanos() + local.timeoutNanos(intervalNanos));
         }
         reply.add(new Message.Want(key, 0));
         return true;
@@ -45,7 +46,8 @@ final class EntryRequests {
     /** Returns whether an offered entry is being reassembled, and then notes the peer as a source. */
     boolean continues(Message.Offer offer, Reply reply) {
         return pacer != null
-                && pacer.fragments().offered(offer, reply, local.nowNanos(), intervalNanos / TIMEOUT_DIVISOR);
+                && pacer.fragments()
+                        .offered(offer, reply, local.nowNanos(), local.timeoutNanos(intervalNanos / TIMEOUT_DIVISOR));
     }
 
     /** Handles a fragment, and returns the entry once it is reassembled. */
@@ -74,7 +76,7 @@ final class EntryRequests {
                 return;
             }
             if (missing.test(next) && !paced.isSent(next.key())) {
-                paced.onSent(next, local.nowNanos() + intervalNanos);
+                paced.onSent(next, local.nowNanos() + local.timeoutNanos(intervalNanos));
                 local.send(next.peer(), new Message.Want(next.key(), 0), next.reach());
             }
         }
@@ -87,7 +89,7 @@ final class EntryRequests {
     /** Retries stalled reassemblies. Returns whether anything is still pending. */
     boolean tick() {
         if (pacer != null) {
-            pacer.fragments().retryStalled(local, intervalNanos);
+            pacer.fragments().retryStalled(local, local.timeoutNanos(intervalNanos));
             pacer = pacer.fragments().isIdle(local.nowNanos()) && !pacer.hasWaiting() ? null : pacer;
         }
         return !wants.allExpired(local.nowNanos()) || pacer != null;

@@ -75,6 +75,7 @@ final class Exchanges {
         }
         outstanding &= ~(1 << index);
         long roundTripNanos = local.nowNanos() - openedNanos;
+        local.onRoundTrip(roundTripNanos);
         if (table != null || (roundTripNanos > 0 && isTracked(local))) {
             table().onResponse(peer, roundTripNanos);
         }

@@ -231,7 +231,7 @@ public final class Gossip {
     /** Compares states with the new group at once. Unless they differ, the agent is then as idle as its peers. */
     public void onEnteredGroup() {
         timer.backOff();
-        timer.bringForward(updateInterval());
+        timer.bringForward(updateInterval(), 0);
     }
 
     /** Expedites the next round and ends any back-off. The round runs as soon as the minimum spacing allows. */
@@ -257,7 +257,7 @@ public final class Gossip {
      * Expedites the next round for new membership claims. Back-off continues, because claims do not change the state.
      */
     public void expediteClaims() {
-        timer.bringForward(updateInterval());
+        timer.bringForward(updateInterval(), membership.delayNanos());
     }
 
     /** Returns whether any rumour has not been sent yet. */
@@ -312,11 +312,11 @@ public final class Gossip {
         Spread spread = spread(peers);
         boolean digest = digestDue(spread);
         int missed = digest ? closeExchanges(spread) : 0;
-        int wanted = updates || !timer.backedOff() ? spread.contactsAfter(missed) : 1;
+        int wanted = updates || !timer.backedOff() ? spread.contactsAfter(onlyClaims() ? 0 : missed) : 1;
         if (digest) {
             exchanges.startRound(wanted, local.nowNanos());
         }
-        boolean singleExchange = streaming() || (missed == 0 && onlyClaims());
+        boolean singleExchange = streaming() || onlyClaims();
         int exchanged = !digest ? 0 : singleExchange ? 1 : wanted;
         @Nullable Member[] chosen = local.tools().round().contacts();
         int count = PeerSelector.choose(local, exchanges.statistics(), settings.uniformShare(), chosen, wanted);
@@ -326,7 +326,7 @@ public final class Gossip {
         }
         local.host().roundStarted(count, batch);
         rumours.age(batch, spread.rounds(), local.state());
-        membership.onRoundSent();
+        membership.onRoundSent(count);
     }
 
     /** Returns whether only membership claims are pending. States rarely differ then, so one exchange is enough. */
@@ -341,15 +341,16 @@ public final class Gossip {
     }
 
     /**
-     * Returns the minimum time between rounds with digests. In a small swarm a writer pushes to every member. During
-     * sustained writes states always differ by what is in flight, so digests are sent less often.
+     * Returns the minimum time between rounds with digests, which is also the timeout of their responses. In a small
+     * swarm a writer pushes to every member. During sustained writes states always differ by what is in flight, so
+     * digests are sent less often.
      */
     private long digestInterval(Spread spread) {
         if (!spread.direct() || rumours.fresh() == 0) {
-            return settings.hotIntervalNanos();
+            return local.memberTimeoutNanos(settings.hotIntervalNanos());
         }
         boolean waits = exchanges.missing() > 0 && streaming();
-        return (waits ? TIMEOUT_INTERVALS : 1) * settings.intervalNanos();
+        return local.memberTimeoutNanos((waits ? TIMEOUT_INTERVALS : 1) * settings.intervalNanos());
     }
 
     /**
@@ -383,7 +384,10 @@ public final class Gossip {
     }
 
     private void scheduleNext(boolean hasPeers) {
-        if (hasPeers && (rumours.fresh() > 0 || membership.fresh())) {
+        long claimsNanos = onlyClaims() ? membership.delayNanos() : 0;
+        if (hasPeers && claimsNanos > 0) {
+            timer.scheduleSoon(Math.max(claimsNanos, updateInterval()));
+        } else if (hasPeers && (rumours.fresh() > 0 || membership.fresh())) {
             timer.scheduleSoon(updateInterval());
         } else if (hasPeers && (!rumours.isEmpty() || membership.hot())) {
             timer.scheduleHot();

@@ -13,6 +13,9 @@ public interface Piggyback {
     /** Returns whether any update needs another round. */
     boolean hot();
 
-    /** Called after each round that sent updates. */
-    void onRoundSent();
+    /** Returns how long the updates must wait before they warrant a round of their own. */
+    long delayNanos();
+
+    /** Called after each round, with the number of peers that it contacted. */
+    void onRoundSent(int contacts);
 }

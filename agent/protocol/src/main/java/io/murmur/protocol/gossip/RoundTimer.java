@@ -67,16 +67,21 @@ final class RoundTimer {
     void expedite(long spacingNanos) {
         quietBefore = 0;
         active = true;
-        bringForward(spacingNanos);
+        bringForward(spacingNanos, 0);
     }
 
-    /** Expedites the next round, to {@code spacingNanos} after the previous one at the earliest. Back-off continues. */
-    void bringForward(long spacingNanos) {
+    /**
+     * Expedites the next round. Back-off continues.
+     *
+     * @param spacingNanos the minimum time since the previous round
+     * @param delayNanos the minimum time from now
+     */
+    void bringForward(long spacingNanos, long delayNanos) {
         if (local.peers() == 0) {
             return;
         }
         long since = roundNanos == Long.MIN_VALUE ? Long.MAX_VALUE : local.nowNanos() - roundNanos;
-        long delay = Math.max(0, spacingNanos - since);
+        long delay = Math.max(delayNanos, spacingNanos - since);
         if (local.nowNanos() + delay < dueNanos) {
             schedule(delay);
         }
@@ -88,7 +93,7 @@ final class RoundTimer {
         if (backedOff()) {
             quietBefore = quiet;
             quiet = settings.quietRounds();
-            bringForward(settings.newsIntervalNanos());
+            bringForward(settings.newsIntervalNanos(), 0);
         }
     }
 
@@ -137,14 +142,14 @@ final class RoundTimer {
         schedule(spacingNanos);
     }
 
-    /** Schedules the next round when updates need retransmission. */
+    /** Schedules the next round when updates need retransmission: no sooner than the responses can arrive. */
     void scheduleHot() {
-        schedule(local.random().jittered(settings.hotIntervalNanos()));
+        schedule(local.random().jittered(local.memberTimeoutNanos(settings.hotIntervalNanos())));
     }
 
     /** Schedules the next round when nothing is pending. */
     void scheduleIdle() {
-        schedule(local.random().jittered(idleNanos()));
+        schedule(local.random().jittered(local.memberTimeoutNanos(idleNanos())));
     }
 
     private long idleNanos() {

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * outgoing datagram passes through its {@link SendLimiter}.
  */
 public final class AgentContext {
+    /** A request that has waited this long for the agent gets no response, because its sender has given up. */
+    public static final long STALE_NANOS = 1_000_000_000L;
+
+    /** Measured delay raises no timeout beyond this. */
+    private static final long TIMEOUT_NANOS_MAX = 2_000_000_000L;
+
     private static final int DRAWS_MAX = 64;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -34,6 +40,7 @@ public final class AgentContext {
     private State state;
     private long nowNanos;
     private Lifecycle lifecycle = Lifecycle.NEW;
+    private boolean monitored;
 
     /** Null while no action is queued. */
     private @Nullable PendingActions pending;
@@ -153,11 +160,25 @@ public final class AgentContext {
         return known;
     }
 
-    /** Returns and clears the queued claims and writes, or null if there are none. */
+    /** Returns and clears the queued actions, or null if there are none. */
     public @Nullable PendingActions drainPending() {
         PendingActions drained = pending;
         pending = null;
         return drained;
+    }
+
+    /** Queues a probe of a member that seems to have failed. */
+    public void probe(long member) {
+        pending().probes().add(member);
+    }
+
+    /** Returns whether another agent monitors the members, and probes those that fail. This one then probes seldom. */
+    public boolean isMonitored() {
+        return monitored;
+    }
+
+    public void monitored(boolean byAnother) {
+        monitored = byAnother;
     }
 
     /** Returns the number of live members other than this agent. */
@@ -213,7 +234,7 @@ public final class AgentContext {
         pending().entries().add(new PendingActions.Write(key, value, Scope.SWARM, true));
     }
 
-    /** Returns whether any claim or write is queued. */
+    /** Returns whether any action is queued. */
     public boolean hasPending() {
         return pending != null;
     }
@@ -301,6 +322,42 @@ public final class AgentContext {
     /** Returns the clock that versions this agent's writes. */
     public HybridClock clock() {
         return clock;
+    }
+
+    // --- delay -----------------------------------------------------------------------------------------------------
+
+    /** Returns how long the current input has waited for this agent. */
+    public long lagNanos() {
+        return host.lagNanos();
+    }
+
+    /** Returns whether the current input has waited so long that it is out of date. */
+    public boolean isStale() {
+        return lagNanos() >= STALE_NANOS;
+    }
+
+    /** Records the round trip of a request to a member of the roster. */
+    public void onRoundTrip(long nanos) {
+        RoundTrips known = extras == null ? null : extras.near;
+        RoundTrips next = isStale() ? known : RoundTrips.update(known, nanos);
+        if (known != null || next != null) {
+            extras().near = next;
+        }
+    }
+
+    /** Returns the timeout of a request to a member of the roster: the measured delay, but at least the floor. */
+    public long memberTimeoutNanos(long floorNanos) {
+        return timeoutNanos(extras == null ? null : extras.near, floorNanos);
+    }
+
+    /** Returns the timeout of a request to any agent of the swarm: the measured delay, but at least the floor. */
+    public long timeoutNanos(long floorNanos) {
+        return timeoutNanos(extras == null ? null : extras.far, memberTimeoutNanos(floorNanos));
+    }
+
+    private long timeoutNanos(@Nullable RoundTrips estimate, long floorNanos) {
+        long delayNanos = lagNanos() + (estimate == null ? 0 : estimate.timeoutNanos());
+        return Math.max(floorNanos, Math.min(delayNanos, TIMEOUT_NANOS_MAX));
     }
 
     // --- host ------------------------------------------------------------------------------------------------------
@@ -435,7 +492,11 @@ public final class AgentContext {
 
     /** Completes a long link. Returns its duration in nanoseconds, or -1 if no such link is open. */
     public long closeLink(int exchange, long peer) {
-        return extras == null ? -1 : extras.closeLink(exchange, peer, nowNanos);
+        long durationNanos = extras == null ? -1 : extras.closeLink(exchange, peer, nowNanos);
+        if (durationNanos >= 0 && !isStale()) {
+            extras().far = RoundTrips.update(extras().far, durationNanos);
+        }
+        return durationNanos;
     }
 
     private Extras extras() {

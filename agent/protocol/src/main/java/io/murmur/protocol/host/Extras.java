@@ -15,6 +15,14 @@ final class Extras {
     @Nullable
     ClockSkew clockSkew;
 
+    /** The round trips within the group or the flat swarm. Null while they are negligible. */
+    @Nullable
+    RoundTrips near;
+
+    /** The same for long links. */
+    @Nullable
+    RoundTrips far;
+
     /** Null while no long link is open. */
     private @Nullable LongLinks links;
 

@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The claims and writes that an {@link Extension} has queued. The agent runs them at the end of the input. */
+/** The claims, writes and probes that an {@link Extension} has queued. The agent runs them at the end of the input. */
 public final class PendingActions {
     private final List<Member> claims = new ArrayList<>(1);
     private final List<Write> entries = new ArrayList<>(1);
+    private final List<Long> probes = new ArrayList<>(0);
 
     /**
      * A write by this agent.
@@ -26,5 +27,10 @@ public final class PendingActions {
 
     public List<Write> entries() {
         return entries;
+    }
+
+    /** Returns the ids of the members to probe. */
+    public List<Long> probes() {
+        return probes;
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.protocol.membership;
 
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 
 /** A claim that takes effect only if this agent's own probe confirms it. */
 sealed class Check permits Suspicion {
@@ -33,6 +34,9 @@ sealed class Check permits Suspicion {
     int failures;
     /** The failures that cannot be this agent's own fault, because a relay sent a nack or there was none. */
     int witnessed;
+    /** Whether the latest probe is a single ping, because many checks are open or their budget is low. */
+    boolean direct;
+
     /** Whether enough probes have failed. */
     boolean unresponsive;
     /** Whether the member made this claim itself, in a datagram that may have been forged. */
@@ -50,6 +54,11 @@ sealed class Check permits Suspicion {
 
     boolean usesRelays() {
         return kind == Kind.DEPARTURE;
+    }
+
+    /** Returns whether this is one of the checks of which a mass failure or an overload causes one for every member. */
+    boolean concernsFailure() {
+        return claim.status() == Status.SUSPECT || claim.status() == Status.DEAD;
     }
 
     /** Returns the earliest time of the verdict. */

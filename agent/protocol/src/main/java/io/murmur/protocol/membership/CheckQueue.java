@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open checks, oldest first. Starts their probes as they fall due, a few at a time, so that many deaths at once
- * delay the verdicts instead of exhausting the send budget. There is at most one suspicion for each member of the roster,
- * and the other checks are bounded.
+ * The open checks, suspicions first and then by age. Starts their probes as they fall due, at a limited rate, so that
+ * many deaths at once delay the verdicts instead of adding to the load. There is at most one suspicion for each member
+ * of the roster, and the other checks are bounded.
  */
 final class CheckQueue {
     private static final int CLAIMS_MAX = 256;
@@ -20,9 +20,23 @@ final class CheckQueue {
     /** What a failed probe costs, with the pings and nacks of its relays. */
     private static final int DATAGRAMS_PER_PROBE = 16;
 
+    /** More open checks than this, and than one for every {@value #FEW_DIVISOR} members, indicate a common cause. */
+    private static final int FEW = 6;
+
+    private static final int FEW_DIVISOR = 32;
+
+    /** The datagrams a second for checks of failures: at least this many, and one for every so many members. */
+    private static final int RATE = 8;
+
+    /** The budget holds the datagrams of this many seconds. */
+    private static final int BURST_SECONDS = 6;
+
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
     private final AgentContext local;
     private final Prober prober;
     private final List<Check> open = new ArrayList<>(1);
+    private final TokenBucket budget = new TokenBucket();
     private long turn;
     private long timerNanos = Long.MAX_VALUE;
 
@@ -54,8 +68,25 @@ final class CheckQueue {
     }
 
     void add(Check check) {
-        open.add(check);
+        open.add(check.kind == Check.Kind.SUSPICION ? suspicions() : open.size(), check);
         schedule(check);
+    }
+
+    private int suspicions() {
+        int count = 0;
+        while (count < open.size() && open.get(count).kind == Check.Kind.SUSPICION) {
+            count++;
+        }
+        return count;
+    }
+
+    boolean isEmpty() {
+        return open.isEmpty();
+    }
+
+    /** Returns whether so many checks are open, as in a mass failure or an overload, that each must be cheap. */
+    boolean isCrowded() {
+        return open.size() > Math.max(FEW, local.roster().live() / FEW_DIVISOR);
     }
 
     /** Returns whether the check was open. */
@@ -108,14 +139,26 @@ final class CheckQueue {
                 earliest = Math.min(earliest, check.dueNanos());
             } else if (check.unresponsive) {
                 failed.add(check);
+            } else if (check.concernsFailure() && budget.delayNanos(local.nowNanos()) > 0) {
+                earliest = Math.min(earliest, local.nowNanos() + budget.delayNanos(local.nowNanos()));
             } else if (vacant-- > 0) { // otherwise the end of a probe advances the queue
-                check.probing = true;
-                prober.check(check);
+                start(check);
             }
         }
         open.removeAll(failed);
         scheduleAt(earliest);
         return failed;
+    }
+
+    private void start(Check check) {
+        long datagramNanos = NANOS_PER_SECOND / Math.max(RATE, local.roster().live() / RATE);
+        long fullNanos = datagramNanos * (check.usesRelays() ? DATAGRAMS_PER_PROBE : 2);
+        check.probing = true;
+        check.direct = check.kind != Check.Kind.PRESENCE && (isCrowded() || !budget.holds(local.nowNanos(), fullNanos));
+        if (check.concernsFailure()) {
+            budget.take(local.nowNanos(), check.direct ? datagramNanos : fullNanos, BURST_SECONDS * NANOS_PER_SECOND);
+        }
+        prober.check(check);
     }
 
     private int probesMax() {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The broadcast queue of membership claims. Each claim is piggybacked on a bounded number of outgoing datagrams (SWIM
  * §4.1). A newer claim about a member replaces the older one.
  *
+ * <p>Rounds for claims have a budget, because overload causes suspicions and refutations. It suffices for one
+ * failure at full speed. Beyond that, rounds are less frequent and their datagrams fuller.
+ *
  * <p>The queue is usually empty, and then allocates nothing.
  */
 final class ClaimQueue {
@@ -25,10 +28,18 @@ final class ClaimQueue {
     /** The rounds that continue after a burst, so that roster comparisons find the joins that an agent missed. */
     private static final int PULL_ROUNDS = 6;
 
+    /** The budget sustains the transmissions of one claim in this time, and holds those of several. */
+    private static final long CLAIM_NANOS = 1_500_000_000L;
+
+    private static final int BURST_CLAIMS = 3;
+
     private final AgentContext local;
     private List<Claim> claims = List.of();
     private int cursor;
     private int pullRounds;
+
+    /** Null until a claim has been sent. */
+    private @Nullable TokenBucket budget;
     /** A roster known to contain the member of every queued claim, or null. */
     private @Nullable Roster checked;
 
@@ -40,6 +51,9 @@ final class ClaimQueue {
         final int weight;
 
         int transmits;
+
+        /** Whether it announces a new member. Joins are as frequent as the operator makes them, and need no budget. */
+        boolean join;
 
         Claim(Member member, long source, int weight) {
             this.member = member;
@@ -61,7 +75,9 @@ final class ClaimQueue {
      * them pull all that they missed at once.
      */
     void addJoin(Member member, long source) {
-        add(new Claim(member, source, claims.isEmpty() ? 1 : BURST_WEIGHT));
+        Claim claim = new Claim(member, source, claims.isEmpty() ? 1 : BURST_WEIGHT);
+        claim.join = true;
+        add(claim);
     }
 
     private void add(Claim added) {
@@ -108,6 +124,24 @@ final class ClaimQueue {
         return false;
     }
 
+    /** Returns the time until the budget allows another round. */
+    long delayNanos() {
+        long delayNanos = budget == null ? 0 : budget.delayNanos(local.nowNanos());
+        return delayNanos == 0 || isExempt() ? 0 : delayNanos;
+    }
+
+    /** Returns whether most claims are joins, or one is about this agent and has not been sent. */
+    private boolean isExempt() {
+        int joins = 0;
+        for (Claim claim : claims) {
+            if (claim.member.id() == local.id() && claim.transmits == 0) {
+                return true;
+            }
+            joins += claim.join ? 1 : 0;
+        }
+        return 2 * joins >= claims.size();
+    }
+
     /** Appends claims round-robin, up to {@code bytesMax}. */
     void fill(DatagramWriter datagram, int bytesMax) {
         dropUnlisted();
@@ -133,10 +167,16 @@ final class ClaimQueue {
     }
 
     /** Ends a round, and drops the claims that have been sent often enough for the group's size. */
-    void endRound() {
+    void endRound(int contacts) {
         int live = local.roster().live();
         int decades = (int) Math.ceil(Math.log10(live + 1));
         int transmitsMax = RETRANSMIT_MULTIPLIER * decades + (live <= SMALL_SWARM_MAX ? live : 0);
+        if (!isExempt() && delayNanos() == 0) {
+            budget = budget == null ? new TokenBucket() : budget;
+
+            budget.take(
+                    local.nowNanos(), CLAIM_NANOS * contacts / Math.max(1, transmitsMax), BURST_CLAIMS * CLAIM_NANOS);
+        }
         pullRounds = Math.max(0, pullRounds - 1);
         for (Iterator<Claim> queued = claims.iterator(); queued.hasNext(); ) {
             Claim claim = queued.next();

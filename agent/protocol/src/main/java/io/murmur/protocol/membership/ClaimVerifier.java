@@ -17,6 +17,8 @@ final class ClaimVerifier {
     /** Incarnations wrap around, so unchecked leaps could form a cycle of claims that override each other for ever. */
     private static final long LEAP_MAX = 1L << 32;
 
+    private static final int PINGS_MAX = 8;
+
     private final AgentContext local;
     private final MembershipSettings settings;
     private final Membership membership;
@@ -25,6 +27,9 @@ final class ClaimVerifier {
     /** The group that the open checks of claims belong to. */
     private long group;
 
+    /** When a ping or an ack last arrived. */
+    private long heardNanos;
+
     ClaimVerifier(AgentContext local, MembershipSettings settings, Membership membership) {
         this.local = local;
         this.settings = settings;
@@ -32,10 +37,24 @@ final class ClaimVerifier {
         this.checks = new CheckQueue(local, membership.prober());
         this.credibility = new Credibility(local, settings);
         this.group = local.group();
+        this.heardNanos = local.nowNanos();
     }
 
     Credibility credibility() {
         return credibility;
+    }
+
+    CheckQueue checks() {
+        return checks;
+    }
+
+    /** Records a ping or an ack, which shows that this agent's link works. */
+    void onHeard() {
+        heardNanos = local.nowNanos();
+    }
+
+    boolean hasHeardSince(long nanos) {
+        return heardNanos > nanos;
     }
 
     // --- claims ----------------------------------------------------------------------------------------------------
@@ -169,8 +188,7 @@ final class ClaimVerifier {
 
     /** Starts the timeout of a member that has just become a suspect. */
     void suspect(Member suspect, long accuser) {
-        Suspicion suspicion =
-                new Suspicion(suspect, accuser, local.nowNanos(), local.roster().live(), settings);
+        Suspicion suspicion = new Suspicion(suspect, accuser, local, settings);
         suspicion.probeNanos = probeNanos(suspicion);
         checks.add(suspicion);
     }
@@ -201,7 +219,7 @@ final class ClaimVerifier {
 
     /** Returns when to start probing a suspect: as late as possible without delaying the verdict, with jitter. */
     private long probeNanos(Suspicion suspicion) {
-        long probeNanos = 2 * settings.probeTimeoutNanos();
+        long probeNanos = 2 * local.memberTimeoutNanos(settings.probeTimeoutNanos());
         int expected = witnessesNeeded(suspicion) + membership.prober().awareness();
         return suspicion.deadlineNanos() - expected * probeNanos - random(settings.probeTimeoutNanos());
     }
@@ -225,16 +243,23 @@ final class ClaimVerifier {
         return check.asserted && check.claim.status() == Status.LEFT;
     }
 
-    /** Handles the end of a check's probe that failed. It counts only if the send budget allowed both pings. */
+    /** Handles the end of a check's probe that failed. It counts only if the send budget allowed its pings. */
     void onFailure(Check check, Probe probe) {
         check.probing = false;
         if (!probe.throttled) {
             check.failures++;
-            boolean witnessed = probe.relays.length == 0 ? check.usesRelays() : probe.nacks() > 0;
-            check.witnessed += witnessed ? 1 : 0;
+            check.witnessed += isWitnessed(check, probe) ? 1 : 0;
             check.unresponsive = check.kind == Kind.ACCUSATION || check.kind == Kind.PRESENCE || isProven(check);
         }
         advance();
+    }
+
+    /** Returns whether something shows that the probe did not fail by this agent's own fault. */
+    private boolean isWitnessed(Check check, Probe probe) {
+        if (check.direct) {
+            return hasHeardSince(probe.startNanos - settings.probeIntervalNanos());
+        }
+        return probe.relays.length == 0 ? check.usesRelays() : probe.nacks() > 0;
     }
 
     /** Without a nack, this agent or its relays may be overloaded, so it takes more failures. */
@@ -244,8 +269,14 @@ final class ClaimVerifier {
                 || check.failures > needed + membership.prober().awareness();
     }
 
-    /** A liar can have many members probed, so that some probes fail by packet loss alone. A second one rules that out. */
+    /**
+     * A liar can have many members probed, so that some probes fail by packet loss alone. A second one rules that out.
+     * A single ping is lost more easily, and refutations indicate how much is lost.
+     */
     private int witnessesNeeded(Check check) {
+        if (check.direct && credibility.hasRefutations()) {
+            return credibility.isDoubtful() ? PINGS_MAX : PINGS_MAX / 2;
+        }
         return check.kind == Kind.DEPARTURE || credibility.hasRefutations() ? 2 : 1;
     }
 
@@ -262,7 +293,7 @@ final class ClaimVerifier {
             switch (check.kind) {
                 case SUSPICION -> {
                     if (check.claim.equals(current)) {
-                        membership.apply(check.claim.with(Status.DEAD), local.id(), true);
+                        membership.apply(verdict(check.claim), local.id(), true);
                     }
                 }
                 case ACCUSATION -> adopt(check, current);
@@ -274,6 +305,16 @@ final class ClaimVerifier {
                 case PRESENCE -> strike(check, Refusal.ADDRESS);
             }
         }
+    }
+
+    /** Returns the claim that a suspect is dead, unless a claim that it has left still awaits its check. */
+    private Member verdict(Member suspect) {
+        for (Check check : checks.about(suspect.id())) {
+            if (check.claim.status() == Status.LEFT) {
+                return check.claim;
+            }
+        }
+        return suspect.with(Status.DEAD);
     }
 
     /** Suspects an accused member that failed a direct probe. */

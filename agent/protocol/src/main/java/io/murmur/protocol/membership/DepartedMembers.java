@@ -3,6 +3,7 @@ package io.murmur.protocol.membership;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class DepartedMembers {
     /** The maximum number of dead members per ping. */
     private static final int PIGGYBACKED_MAX = 8;
+
+    /** The roster retains as many members that left as live ones, and at least this many. */
+    private static final int LEFT_RETAINED = 128;
+
+    /** For this long after a member has left, older claims about it may be in flight. */
+    private static final long RECENT_MILLIS = 60_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -101,11 +108,11 @@ final class DepartedMembers {
         return member != null && member.status() == Status.DEAD ? member : null;
     }
 
-    /** Removes members that departed more than {@code forgetNanos} ago. */
+    /** Removes members that departed more than {@code forgetNanos} ago, and the oldest if too many have left. */
     void forget(long forgetNanos) {
         long before = local.nowMillis() - forgetNanos / NANOS_PER_MILLI;
         all.removeIf(gone -> {
-            boolean old = gone.sinceMillis <= before;
+            boolean old = gone.sinceMillis <= before || isSurplus(gone);
             if (old) {
                 Member known = local.roster().find(gone.id);
                 local.forget(gone.id);
@@ -113,5 +120,12 @@ final class DepartedMembers {
             }
             return old;
         });
+    }
+
+    private boolean isSurplus(Gone gone) {
+        Roster roster = local.roster();
+        return roster.size() - roster.live() - roster.dead() > Math.max(LEFT_RETAINED, roster.live())
+                && gone.sinceMillis <= local.nowMillis() - RECENT_MILLIS
+                && dead(gone) == null;
     }
 }

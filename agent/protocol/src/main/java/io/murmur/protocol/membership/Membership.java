@@ -104,6 +104,9 @@ public final class Membership implements Piggyback {
         if (sender == claimed.id() && verifier != null) {
             verifier.onOwnClaim(claimed);
         }
+        if (local.isStale() && (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD)) {
+            return; // probably refuted by now; otherwise it arrives again
+        }
         Member current = local.roster().find(claimed.id());
         if (current == null && !replaces(claimed) && isRecentDeath(claimed, source) && hasRoom()) {
             verifier().open(Check.Kind.DEPARTURE, claimed, source, sender);
@@ -203,7 +206,9 @@ public final class Membership implements Piggyback {
                 applyClaim(claimed, null, source, broadcast && claimed.status().live());
             }
         } else if (claimed.overrides(current)) {
-            applyClaim(claimed, current.status(), source, broadcast || claimed.status() != Status.ALIVE);
+            boolean announced = claimed.status() == Status.LEFT && source == claimed.id();
+            applyClaim(
+                    claimed, current.status(), source, broadcast || (claimed.status() != Status.ALIVE && !announced));
         } else if (claimed.incarnation() == current.incarnation()
                 && !claimed.address().equals(current.address())) {
             duplicates().warn(current, claimed, 1);
@@ -349,13 +354,37 @@ public final class Membership implements Piggyback {
         verifier().suspect(member, source);
         int live = local.roster().live();
         boolean eager = local.random().nextDouble() * live < settings.eagerProbes();
-        if (source != local.id() && eager) {
+        if (source != local.id() && eager && !verifier().checks().isCrowded()) {
             prober.probeEagerly(member);
         }
     }
 
+    /** Probes a member that another protocol has lost contact with, unless it is suspect already. */
+    public void probe(long id) {
+        Member member = local.roster().find(id);
+        if (member != null && member.status() == Status.ALIVE && id != local.id()) {
+            prober.probeEagerly(member);
+        }
+    }
+
+    /** Returns whether any member is suspect, or any claim awaits its check. */
+    boolean isChecking() {
+        return verifier != null && !verifier.checks().isEmpty();
+    }
+
+    /** Returns false if a ping or an ack is known to have arrived since a time. */
+    boolean isIsolatedSince(long nanos) {
+        return verifier == null || !verifier.hasHeardSince(nanos);
+    }
+
+    private void onHeard() {
+        if (verifier != null) {
+            verifier.onHeard();
+        }
+    }
+
     private void confirm(Member member, long accuser) {
-        if (verifier().confirm(member.id(), accuser)) {
+        if (verifier().confirm(member.id(), accuser) && !verifier().checks().isCrowded()) {
             claims.add(member, accuser);
         }
     }
@@ -383,6 +412,7 @@ public final class Membership implements Piggyback {
      * duplicate identity. The member is notified, at a limited rate, so that it can find out which.
      */
     public void onPing(int sequence, long target, DatagramReader datagram, Reply reply) {
+        onHeard();
         if (target == local.id()) {
             prober.acknowledge(sequence, datagram, reply);
         }
@@ -395,6 +425,7 @@ public final class Membership implements Piggyback {
 
     /** Handles an ack, after the claims in its datagram. */
     public void onAck(int sequence, long sender) {
+        onHeard();
         Check check = prober.onAck(sequence, sender);
         if (check != null) {
             verifier().onAck(check, sender == check.claim.id());
@@ -423,7 +454,7 @@ public final class Membership implements Piggyback {
     public RosterSync rosters() {
         RosterSync known = rosters;
         if (known == null) {
-            known = new RosterSync(local, settings, claims);
+            known = new RosterSync(local, settings, this);
             rosters = known;
         }
         return known;
@@ -470,6 +501,13 @@ public final class Membership implements Piggyback {
         local.applyClaim(gone);
         local.enter(Lifecycle.LEAVING);
         claims.add(gone, local.id());
+        if (local.group() != 0) { // a claim at first hand needs neither a check nor gossip
+            local.roster().forEach(peer -> {
+                if (peer.status().live()) {
+                    local.send(peer.address(), new Message.Known(gone));
+                }
+            });
+        }
     }
 
     @Override
@@ -488,9 +526,14 @@ public final class Membership implements Piggyback {
     }
 
     @Override
-    public void onRoundSent() {
+    public void onRoundSent(int contacts) {
         if (claims.isHot()) {
-            claims.endRound();
+            claims.endRound(contacts);
         }
+    }
+
+    @Override
+    public long delayNanos() {
+        return claims.delayNanos();
     }
 }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A probe in flight. */
 final class Probe {
+    /** The bit in which the sequence number of the retry differs, so that the first ping's round trip is known. */
+    static final int RETRY = 1;
+
     private static final long[] NO_RELAYS = {};
 
     final int sequence;
@@ -26,6 +29,9 @@ final class Probe {
     private long nacked;
 
     boolean retried;
+
+    /** How often the timeout was restarted, because this agent itself was late. */
+    byte postponements;
     /** Whether the send budget prevented a ping. */
     boolean throttled;
 

@@ -33,6 +33,14 @@ public final class Prober {
     /** Allows for a roster with many dead members, where draws often fail. */
     private static final int DRAWS_PER_RELAY = 4;
 
+    /** A monitored agent probes in one interval of this many, in case the monitor overlooks a failure. */
+    private static final int MONITORED_INTERVALS = 8;
+
+    private static final int POSTPONEMENTS_MAX = 2;
+
+    /** A probe lasts for a direct round trip and a relayed one. */
+    private static final int ROUND_TRIPS = 3;
+
     private final AgentContext local;
     private final Membership membership;
 
@@ -40,6 +48,10 @@ public final class Prober {
     private @Nullable ProbeReserve reserve;
 
     private @Nullable Probe open;
+
+    /** The last probe that failed. If its ack arrives after all, the timeout was too short. */
+    private @Nullable Probe failed;
+
     private int sequence;
     private int turn;
     private int slot;
@@ -63,11 +75,20 @@ public final class Prober {
         if ((int) firedTurn != turn) {
             return;
         }
-        Member target = nextTarget();
+        Member target = skipsInterval() ? null : nextTarget();
         if (target != null) {
             start(newProbe(target));
         }
-        scheduleNext(local.random().jittered(scaled(membership.settings().probeIntervalNanos())));
+        long intervalNanos =
+                Math.max(scaled(membership.settings().probeIntervalNanos()), ROUND_TRIPS * local.memberTimeoutNanos(0));
+        scheduleNext(local.random().jittered(intervalNanos));
+    }
+
+    private boolean skipsInterval() {
+        return local.isMonitored()
+                && awareness == 0
+                && !membership.isChecking()
+                && Math.floorMod(turn + local.id(), MONITORED_INTERVALS) != 0;
     }
 
     int awareness() {
@@ -138,7 +159,7 @@ public final class Prober {
         return odd == 1;
     }
 
-    /** Probes a new suspect, unless that is under way or many probes are in flight. */
+    /** Probes a member out of turn, unless that is under way or many probes are in flight. */
     void probeEagerly(Member suspect) {
         int own = count(probe -> probe.request == null);
         if (own < EAGER_MAX && count(probe -> probe.request == null && probe.targetId == suspect.id()) == 0) {
@@ -205,7 +226,7 @@ public final class Prober {
 
     /** The sequence number is unpredictable, so that only an agent that received it can acknowledge it. */
     private Probe newProbe(Member target) {
-        return new Probe((int) local.host().nonce(++sequence), target, local.nowNanos());
+        return new Probe((int) local.host().nonce(++sequence) << 1, target, local.nowNanos());
     }
 
     private void start(Probe probe) {
@@ -222,7 +243,7 @@ public final class Prober {
     private void ping(Probe probe, @Nullable Member current) {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
-        datagram.ping(probe.sequence, probe.targetId);
+        datagram.ping(probe.retried ? probe.sequence | Probe.RETRY : probe.sequence, probe.targetId);
         if (probe.check != null) {
             datagram.update(probe.check.carried, local.id());
         } else if (current != null && current.status() == Status.SUSPECT) {
@@ -241,7 +262,9 @@ public final class Prober {
                 ? scaled(membership.settings().probeTimeoutNanos())
                 : membership.settings().probeTimeoutNanos();
         // a relay must send its nack before the requester times out
-        long delay = probe.request == null ? timeout : timeout * 4 / 5;
+        long delay = probe.request != null
+                ? local.memberTimeoutNanos(timeout * 4 / 5)
+                : probe.retried ? 2 * local.memberTimeoutNanos(timeout / 2) : local.memberTimeoutNanos(timeout);
         local.schedule(delay, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
     }
 
@@ -252,10 +275,14 @@ public final class Prober {
         if (probe == null) {
             return null;
         }
-        if (probe.request != null) {
+        if (probe.postponements < POSTPONEMENTS_MAX
+                && local.lagNanos() > membership.settings().probeTimeoutNanos() / 2) {
+            probe.postponements++; // the ack may be waiting behind this timer
+            scheduleTimeout(probe);
+        } else if (probe.request != null) {
             remove(probe);
             respond(probe, probe.request, false);
-        } else if (!probe.retried) {
+        } else if (!probe.retried && (probe.check == null || !probe.check.direct)) {
             probe.retried = true;
             ping(probe, local.roster().find(probe.targetId));
             if (probe.check == null || probe.check.usesRelays()) {
@@ -274,7 +301,10 @@ public final class Prober {
         int wanted = relays();
         for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
             Member relay = local.randomPeer();
-            if (relay != null && relay.id() != probe.targetId && probe.relayIndex(relay.id()) < 0) {
+            if (relay != null
+                    && relay.status() == Status.ALIVE
+                    && relay.id() != probe.targetId
+                    && probe.relayIndex(relay.id()) < 0) {
                 probe.relays = Arrays.copyOf(probe.relays, probe.relays.length + 1);
                 probe.relays[probe.relays.length - 1] = relay.id();
                 DatagramWriter datagram = local.open(relay.address());
@@ -301,9 +331,11 @@ public final class Prober {
     private void fail(Probe probe) {
         local.observe(
                 new Event.ProbeCompleted(probe.targetId, ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
-        if (probe.check == null) {
-            // a nack proves that the local link works; each missing one suggests a local problem
-            changeAwareness(probe.relays.length > 0 ? probe.relays.length - probe.nacks() : 1);
+        failed = probe;
+        // one nack proves that the local link works; the other relays may be dead, and so may all if other members are
+        // heard
+        if (probe.check == null && probe.nacks() == 0) {
+            changeAwareness(membership.isIsolatedSince(probe.startNanos) ? Math.max(1, probe.relays.length) : 1);
         }
     }
 
@@ -311,6 +343,7 @@ public final class Prober {
     @Nullable
     Check onAck(int number, long sender) {
         Probe probe = find(number);
+        measure(probe == null ? failed : probe, number, sender);
         if (probe == null || (sender != probe.targetId && probe.relayIndex(sender) < 0)) {
             return null;
         }
@@ -325,6 +358,14 @@ public final class Prober {
         ProbeOutcome outcome = sender == probe.targetId ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
         local.observe(new Event.ProbeCompleted(probe.targetId, outcome, local.nowNanos() - probe.startNanos));
         return probe.check;
+    }
+
+    /** Measures the round trip of a probe's first ping, even if that has timed out. */
+    private void measure(@Nullable Probe probe, int number, long sender) {
+        if (probe != null && probe.sequence == number && probe.targetId == sender) {
+            local.onRoundTrip(local.nowNanos() - probe.startNanos);
+            failed = null;
+        }
     }
 
     /** Sends a relay's result, and any refutation by the target, because the requester may have no link to it. */
@@ -348,7 +389,7 @@ public final class Prober {
 
     private @Nullable Probe find(int wanted) {
         Probe probe = open;
-        while (probe != null && probe.sequence != wanted) {
+        while (probe != null && probe.sequence != (wanted & ~Probe.RETRY)) {
             probe = probe.next;
         }
         return probe;

@@ -52,8 +52,9 @@ final class Registration {
             return false;
         }
         local.send(registrar.address(), new Message.Join(local.self()));
-        dueNanos = local.nowNanos() + timeoutNanos;
-        local.schedule(timeoutNanos, Timer.token(Timer.REGISTRATION, dueNanos));
+        long delayNanos = 2 * local.memberTimeoutNanos(timeoutNanos / 2);
+        dueNanos = local.nowNanos() + delayNanos;
+        local.schedule(delayNanos, Timer.token(Timer.REGISTRATION, dueNanos));
         return true;
     }
 

@@ -20,13 +20,13 @@ public final class RosterSync {
 
     private final AgentContext local;
     private final MembershipSettings settings;
-    private final ClaimQueue claims;
+    private final Membership membership;
     private long comparedNanos = Long.MIN_VALUE / 2;
 
-    RosterSync(AgentContext local, MembershipSettings settings, ClaimQueue claims) {
+    RosterSync(AgentContext local, MembershipSettings settings, Membership membership) {
         this.local = local;
         this.settings = settings;
-        this.claims = claims;
+        this.membership = membership;
     }
 
     /**
@@ -45,11 +45,14 @@ public final class RosterSync {
     }
 
     /**
-     * Returns the minimum time between comparisons. It is longer while claims are in flight, when rosters always
-     * differ.
+     * Returns the minimum time between comparisons. It is longer while claims are in flight or being checked,
+     * when rosters always differ.
      */
     private long compareNanos() {
-        return claims.isEmpty() ? settings.probeTimeoutNanos() / 2 : settings.probeIntervalNanos();
+        boolean changing = !membership.claims().isEmpty() || membership.isChecking();
+        return changing
+                ? 2 * local.memberTimeoutNanos(settings.probeIntervalNanos() / 2)
+                : local.memberTimeoutNanos(settings.probeTimeoutNanos() / 2);
     }
 
     /** Handles a peer's checksums, and responds with the members of the buckets that differ. */

@@ -1,5 +1,6 @@
 package io.murmur.protocol.membership;
 
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 
@@ -12,6 +13,9 @@ final class Suspicion extends Check {
     /** How often relays may postpone the verdict. An honest relay's ack soon brings a refutation as well. */
     private static final int RELAYED_ACKS_MAX = 2;
 
+    /** The time in which a suspicion reaches the suspect, and its refutation all members. */
+    private static final int REFUTATION_ROUND_TRIPS = 3;
+
     private final long minNanos;
     private final long maxNanos;
     private final long[] accusers;
@@ -19,10 +23,12 @@ final class Suspicion extends Check {
     private int relayedAcks;
     private long deadlineNanos;
 
-    Suspicion(Member suspect, long accuser, long startNanos, int live, MembershipSettings settings) {
-        super(Kind.SUSPICION, suspect, accuser, accuser, startNanos);
-        this.minNanos = settings.suspicionNanosMin(live);
-        this.maxNanos = (long) (minNanos * settings.suspicionFactorMax());
+    Suspicion(Member suspect, long accuser, AgentContext local, MembershipSettings settings) {
+        super(Kind.SUSPICION, suspect, accuser, accuser, local.nowNanos());
+        int live = local.roster().live();
+        this.minNanos =
+                Math.max(settings.suspicionNanosMin(live), REFUTATION_ROUND_TRIPS * local.memberTimeoutNanos(0));
+        this.maxNanos = Math.max(minNanos, (long) (settings.suspicionNanosMin(live) * settings.suspicionFactorMax()));
         this.accusers = new long[1 + Math.max(0, Math.min(settings.confirmations(), live - 3))];
         this.accusers[0] = accuser;
         this.deadlineNanos = startNanos + (accusers.length == 1 ? minNanos : maxNanos);

@@ -1,5 +1,6 @@
 package io.murmur.protocol.roster;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -245,6 +246,20 @@ public final class Roster {
         }
         System.arraycopy(blocks[0], copied, merged, copied + members.size(), size() - copied);
         return new Roster(new Member[][] {merged}, NO_IDS, sum);
+    }
+
+    /** Returns the roster of the live members alone. */
+    public Roster withoutDeparted() {
+        if (live() == size()) {
+            return this;
+        }
+        List<Member> live = new ArrayList<>(live());
+        forEach(member -> {
+            if (member.status().live()) {
+                live.add(member);
+            }
+        });
+        return of(live);
     }
 
     /** Returns this roster without the member with that id. */

@@ -59,6 +59,11 @@ public final class DatagramLayout {
 
     private DatagramLayout() {}
 
+    /** Returns whether a kind of message is a request that its sender gives up or repeats after a short time. */
+    public static boolean expires(int kind) {
+        return kind == PING || kind == PING_REQUEST || kind == DIGEST || kind == ROSTERS || kind == JOIN;
+    }
+
     /**
      * Returns whether a well-formed datagram carries entries or claims. Reads only the header, so a transport can use
      * it.

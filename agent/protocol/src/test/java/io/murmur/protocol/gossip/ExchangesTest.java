@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestSettings;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,10 @@ class ExchangesTest {
     private static final int FANOUT = 3;
     private static final Address FIRST = Swarm.address(0);
 
-    private final Rig rig =
-            new Rig(SIZE, Settings.lan().with(Settings.lan().gossip().withFanout(FANOUT)));
+    private final Rig rig = new Rig(
+            SIZE,
+            TestSettings.withoutProbes(
+                    Settings.lan().with(Settings.lan().gossip().withFanout(FANOUT))));
 
     /** Runs until the next round with digests, and returns its exchanges. */
     private List<Opened> round() {

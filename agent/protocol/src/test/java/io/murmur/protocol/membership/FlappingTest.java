@@ -16,8 +16,8 @@ class FlappingTest {
     private static final int AGENTS = 100;
     private static final int BAD = 7;
     private static final int CUTS = 3;
-    /** An agent sends each claim about 12 times, and a third of those datagrams get a response. Probes add to that. */
-    private static final int DATAGRAMS_PER_CLAIM = 30;
+    /** A suspicion, its confirmations, a death and a refutation, each sent 12 times, and the probes of 5 s. */
+    private static final int DATAGRAMS_PER_CUT = 85;
 
     @Test
     void aFlappingMemberCausesBoundedTrafficAndNoOtherDeaths() {
@@ -34,7 +34,7 @@ class FlappingTest {
         long claims = swarm.history().count(Event.MemberChanged.class, _ -> true) / AGENTS;
         long each = swarm.history().sendings().size() / AGENTS;
         assertTrue(claims >= 2 * CUTS, "the swarm noticed: " + claims);
-        assertTrue(each < DATAGRAMS_PER_CLAIM * claims, each + " datagrams for " + claims + " claims");
+        assertTrue(each < DATAGRAMS_PER_CUT * CUTS, each + " datagrams for " + claims + " claims");
         long others = swarm.history()
                 .count(
                         Event.MemberChanged.class,

@@ -31,18 +31,33 @@ public final class TestSettings {
 
     /** Returns a copy that forgets dead members after another time. */
     public static Settings withForget(Settings settings, long forgetNanos) {
-        return withRoster(settings, forgetNanos, settings.membership().membersMax());
+        return withMembership(
+                settings,
+                settings.membership().probeIntervalNanos(),
+                forgetNanos,
+                settings.membership().membersMax());
     }
 
     /** Returns a copy with another maximum roster size. */
     public static Settings withMembersMax(Settings settings, int membersMax) {
-        return withRoster(settings, settings.membership().forgetNanos(), membersMax);
+        return withMembership(
+                settings,
+                settings.membership().probeIntervalNanos(),
+                settings.membership().forgetNanos(),
+                membersMax);
     }
 
-    private static Settings withRoster(Settings settings, long forgetNanos, int membersMax) {
+    /** Returns a copy that probes so seldom that silent peers are not suspected during a test. */
+    public static Settings withoutProbes(Settings settings) {
+        MembershipSettings m = settings.membership();
+        return withMembership(settings, 100 * m.probeIntervalNanos(), m.forgetNanos(), m.membersMax());
+    }
+
+    private static Settings withMembership(
+            Settings settings, long probeIntervalNanos, long forgetNanos, int membersMax) {
         MembershipSettings m = settings.membership();
         return settings.with(new MembershipSettings(
-                m.probeIntervalNanos(),
+                probeIntervalNanos,
                 m.probeTimeoutNanos(),
                 m.indirectProbes(),
                 m.suspicionScale(),
