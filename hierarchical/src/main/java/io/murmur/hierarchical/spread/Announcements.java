@@ -178,7 +178,7 @@ final class Announcements {
             scheduled = true;
             long delayNanos =
                     rate.isStreaming() ? local.limiter().budget().intervalNanos() : settings.announcementNanos();
-            local.schedule(delayNanos, Timer.token(timer, Integer.toUnsignedLong(++turn)));
+            local.schedule(local.memberTimeoutNanos(delayNanos), Timer.token(timer, Integer.toUnsignedLong(++turn)));
         }
     }
 
@@ -230,13 +230,13 @@ final class Announcements {
 
     /** Adds the group members that are offered the entries of a route. */
     private void addPeers(Route route, Offers offers) {
-        Roster roster = local.roster();
+        Roster roster = local.roster().withoutDeparted();
         int others = roster.slots() - 1;
         int fanout = settings.announcements().get(route.round);
         int contacts = Math.min(isLossless() ? Math.min(fanout, LOSSLESS_OFFERS) : fanout, others);
         int before = contactsBefore(route.round);
         long seed = route.seed(0);
-        int own = roster.slotOf(local.id());
+        int own = Math.max(0, roster.slotOf(local.id())); // a leaving agent has no position
         int stride = stride(others);
         for (int i = 0; i < contacts; i++) {
             Member peer = peer(roster, own, seed % others + (long) (before + i) * stride);
@@ -318,11 +318,11 @@ final class Announcements {
         return nodes == 0 ? null : group.node((int) ((node + (seed >>> Integer.SIZE)) % nodes));
     }
 
-    /** Returns the member at an offset from this agent in the roster, or null if that slot has no live peer. */
+    /** Returns the member at an offset from this agent in the roster, or null if that slot has no peer. */
     private @Nullable Member peer(Roster roster, int own, long distance) {
         int places = roster.slots();
         int shift = 1 + (int) (distance % (places - 1));
         Member peer = roster.at((own + shift) % places);
-        return peer != null && peer.status().live() && peer.id() != local.id() ? peer : null;
+        return peer != null && peer.id() != local.id() ? peer : null;
     }
 }

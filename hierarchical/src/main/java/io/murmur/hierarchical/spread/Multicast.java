@@ -345,7 +345,11 @@ final class Multicast {
     }
 
     private void members(Entry entry, int hops, Job job) {
-        Roster roster = local.roster();
+        members(entry, hops, job, local.roster().withoutDeparted());
+    }
+
+    /** Positions count live members, because agents that joined at different times know different departed ones. */
+    private void members(Entry entry, int hops, Job job, Roster roster) {
         Descriptor group = tree.get().top() > 0 ? tree.get().unit(0) : null;
         int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.fanout();
         for (int child = 0; child < children; child++) {
@@ -356,7 +360,7 @@ final class Multicast {
             Job share = job.share(child, children);
             Member member = roster.at(position);
             if (member == null || !needs(member, group)) {
-                members(entry, hops, share);
+                members(entry, hops, share, roster);
             } else {
                 boolean last = share.position(0) >= roster.slots();
                 SpreadMessage.Carry carry = last ? null : new SpreadMessage.Carry(0, share, 0, 0);
@@ -371,9 +375,7 @@ final class Multicast {
      * outside.
      */
     private boolean needs(Member member, @Nullable Descriptor group) {
-        return member.status().live()
-                && member.id() != local.id()
-                && (group == null || group.numberOf(member.id()) < 0);
+        return member.id() != local.id() && (group == null || group.numberOf(member.id()) < 0);
     }
 
     void fire(long firedTurn) {

@@ -256,7 +256,7 @@ final class MulticastQueue {
     }
 
     private long dueNanos(OutgoingBatch batch) {
-        return batch.sentNanos + (settings.resendNanos() << batch.doublings());
+        return batch.sentNanos + (local.timeoutNanos(settings.resendNanos()) << batch.doublings());
     }
 
     /**

@@ -89,7 +89,11 @@ final class PendingOffers {
         boolean first = known < PEERS_FIRST;
         int requests = first && !requested ? 0 : REQUESTS_MAX - 1;
         open.add(new Offer(
-                offer.key(), offer.version(), peer, requests, local.nowNanos() + (first ? 1 : 2) * timeoutNanos));
+                offer.key(),
+                offer.version(),
+                peer,
+                requests,
+                local.nowNanos() + (first ? 1 : 2) * local.timeoutNanos(timeoutNanos)));
     }
 
     private void schedule(long delayNanos) {
@@ -141,7 +145,7 @@ final class PendingOffers {
         int requested = local.sendRequest(peer, datagram) ? fitting : 0;
         for (Offer offer : offers.subList(0, requested)) {
             if (offer.requests + 1 < REQUESTS_MAX) {
-                later.add(offer.requested(local.nowNanos() + timeoutNanos));
+                later.add(offer.requested(local.nowNanos() + local.timeoutNanos(timeoutNanos)));
             }
         }
         unsent.addAll(offers.subList(requested, offers.size()));

@@ -192,7 +192,7 @@ public final class TreeDissemination implements Dissemination {
     @Override
     public long travelNanos() {
         int rounds = roundsToAll() + settings.announcements().size();
-        return usesMulticast() ? rounds * intervalNanos : 0;
+        return usesMulticast() ? rounds * local.timeoutNanos(intervalNanos) : 0;
     }
 
     /** Returns whether a gossip round may start now. */
