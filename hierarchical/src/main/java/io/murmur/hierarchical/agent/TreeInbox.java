@@ -6,9 +6,11 @@ import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.join.Startup;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.wire.DecodeResult;
+import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeDigest;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
@@ -32,7 +34,11 @@ record TreeInbox(
         switch (ElectionReader.read(
                 datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index), deputies)) {
             case DecodeResult.Read(var message) -> {
-                if (!groups.receive(from, message)) {
+                // the sender has moved on, and a relay would multiply the request
+                boolean expired = message instanceof ElectionMessage.Relayable
+                        && !(message instanceof ElectionMessage.Transfer)
+                        && local.isStale();
+                if (!expired && !groups.receive(from, message)) {
                     reject(from, TreeEvent.Reason.FOREIGN_GROUP);
                 }
             }
@@ -55,7 +61,13 @@ record TreeInbox(
     }
 
     void onHello(int index, DatagramReader datagram, Reply reply) {
-        if (!treeProtocol.legacy().receive(index, datagram, reply)) {
+        int digest = TreeDigest.read(datagram, index);
+        LocalGroup own = groups.at(0);
+        if (digest != TreeDigest.NONE) {
+            if (own != null && !own.leads() && datagram.group() == local.group() && !local.isStale()) {
+                own.digest(digest);
+            }
+        } else if (!treeProtocol.legacy().receive(index, datagram, reply)) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }

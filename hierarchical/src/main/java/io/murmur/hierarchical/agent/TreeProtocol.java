@@ -87,6 +87,11 @@ final class TreeProtocol {
     }
 
     private void leadAndReport() {
+        leadOrFollow();
+        reports.updateDigest();
+    }
+
+    private void leadOrFollow() {
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership == null || !membership.leads()) {

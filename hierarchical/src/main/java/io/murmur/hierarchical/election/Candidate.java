@@ -62,7 +62,7 @@ final class Candidate implements Role, Poll.Requester {
     @Override
     public void onQuorum() {
         context.host.observe(new ElectionEvent.BecameLeader(term, context.nowNanos - startedNanos));
-        context.enter(new Leader(context, poll));
+        context.enter(new Leader(context, poll, context.nowNanos - startedNanos));
     }
 
     @Override

@@ -224,6 +224,12 @@ public final class Election {
         return context.role() instanceof Leader leader ? leader.actsUntilNanos() : Long.MIN_VALUE;
     }
 
+    /** Returns whether this member leads, and another acknowledges its heartbeats. */
+    public boolean isResponsive(long nowNanos, long member) {
+        context.nowNanos = nowNanos;
+        return context.role() instanceof Leader leader && leader.isResponsive(member);
+    }
+
     /** Returns the current term, 0..{@link ElectionMessage#TERM_MAX}. */
     public long term() {
         return context.term();

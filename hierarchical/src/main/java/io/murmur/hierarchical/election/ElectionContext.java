@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that all roles share: term, vote, configuration, the role's timer and the host. */
 final class ElectionContext {
+    private static final int CANDIDACY_ROUND_TRIPS = 3;
+    private static final int BACKOFF_DIVISOR = 3;
+    private static final int STEP_FACTOR_MAX = 4;
+
     final long group;
     final long id;
     final ElectionSettings settings;
@@ -85,7 +89,7 @@ final class ElectionContext {
     }
 
     /**
-     * Starts as a follower. A restarted member waits one lease before voting, because it may have granted one before
+     * Starts as a follower. A restarted member waits the longest lease before voting, because it may have granted one before
      * the restart. Founders start with a lease granted to the initial candidate, so that no other member campaigns
      * before all founders have joined.
      */
@@ -94,7 +98,8 @@ final class ElectionContext {
         deferredUntilNanos = startedNanos;
         boolean ranBefore = term > 0 || abstains;
         boolean founds = configuration.first() != HardState.NO_MEMBER && !isInitialCandidate();
-        long boundNanos = ranBefore || founds ? settings.leaseNanos() : 0;
+        boolean followedOthers = ranBefore && !(configuration.members().size() == 1 && configuration.contains(id));
+        long boundNanos = followedOthers ? settings.leaseNanosMax() : ranBefore || founds ? settings.leaseNanos() : 0;
         followed.lease.grant(ranBefore ? HardState.NO_MEMBER : configuration.first(), startedNanos + boundNanos);
         guard = host.provesSenders() ? new ElectionGuard(this) : null;
         follow();
@@ -193,6 +198,14 @@ final class ElectionContext {
         return configuration.first() == id;
     }
 
+    /**
+     * Returns whether this member is the initial candidate, and has been failing for less than two leases. Its
+     * pre-votes hold back all who grant them, so one that gets no timely response must give way.
+     */
+    boolean campaignsAtOnce() {
+        return isInitialCandidate() && failures < 2 * settings.leaseNanos() / measuredCandidacyNanos();
+    }
+
     void enter(Role next) {
         withdraw();
         if (!(role instanceof Follower)) {
@@ -214,7 +227,27 @@ final class ElectionContext {
 
     /** Holds back this member's campaign for one candidacy timeout. */
     void defer() {
-        deferredUntilNanos = nowNanos + settings.candidacyNanos();
+        deferredUntilNanos = nowNanos + candidacyNanos();
+    }
+
+    /**
+     * Returns the timeout of a pre-vote or a vote. It grows with the time without a leader, so that an election
+     * succeeds even if the delay is unknown, and a group without a quorum campaigns seldom.
+     */
+    long candidacyNanos() {
+        long backoffNanos = (nowNanos - followed.lease.untilNanos()) / BACKOFF_DIVISOR;
+        return Math.max(measuredCandidacyNanos(), Math.min(backoffNanos, settings.leaseNanos()));
+    }
+
+    /** Returns the time for two attempts through relays, within the setting and the lease. */
+    long measuredCandidacyNanos() {
+        return Math.clamp(
+                CANDIDACY_ROUND_TRIPS * host.timeoutNanos(0), settings.candidacyNanos(), settings.leaseNanos());
+    }
+
+    /** Returns the time between the campaigns of consecutive members, in which the first should reach the second. */
+    long stepNanos() {
+        return Math.min(host.timeoutNanos(settings.stepNanos()), STEP_FACTOR_MAX * settings.stepNanos());
     }
 
     /** Stops campaigning if a newer configuration excludes this member, until a leader sends it a heartbeat. */

@@ -72,6 +72,24 @@ public interface ElectionHost {
         return value;
     }
 
+    /** Returns the timeout of a request to another member: the measured delay, but at least the floor. */
+    default long timeoutNanos(long floorNanos) {
+        return floorNanos;
+    }
+
+    /** Returns how long the current input has waited for this member. */
+    default long lagNanos() {
+        return 0;
+    }
+
+    /** Reports a member that seems to have failed: a follower that misses heartbeats, or a leader that sends none. */
+    default void unresponsive(long member) {}
+
+    /** Returns whether the leader may request long leases, which members of release 0.3 reject. */
+    default boolean extendsLeases() {
+        return true;
+    }
+
     /** Returns whether the leader notifies the members that it removes. Otherwise they find out when they campaign. */
     default boolean notifiesRemoved() {
         return false;

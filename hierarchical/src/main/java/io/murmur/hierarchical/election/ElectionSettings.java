@@ -3,14 +3,14 @@ package io.murmur.hierarchical.election;
 import io.murmur.hierarchical.wire.ElectionMessage;
 
 /**
- * The settings of an election. All members must use the same lease: a member grants no lease longer than its own
- * setting, and waits that long after a restart.
+ * The settings of an election. All members must use the same lease: a member grants no lease longer than twice
+ * its own setting, and waits that long after a restart.
  *
  * @param heartbeatNanos the heartbeat interval; at least 1 ms
  * @param leaseNanos how long a follower votes for no other member after acknowledging a heartbeat, on its own clock; at
  *     most a minute (Gray and Cheriton 1989)
  * @param clockDrift the maximum error of a clock's rate, as a fraction; 0..0.5
- * @param candidacyNanos the timeout of the pre-vote, and of the vote; at least 1 ms
+ * @param candidacyNanos the shortest timeout of the pre-vote, and of the vote; at least 1 ms
  * @param stepNanos the difference between the election timeouts of consecutive deputies; at least 1 ms
  * @param spreadNanos the range of the other members' random delay, and of their delay by priority; 0 or more
  *     (randomised election timeouts: Ongaro 2014, section 3.4)
@@ -76,6 +76,21 @@ public record ElectionSettings(
      */
     public long actingNanos() {
         return shortened(leaseNanos, clockDrift);
+    }
+
+    /** Returns how long a leader may act on a lease of any length. */
+    public long actingNanos(long grantedNanos) {
+        return shortened(grantedNanos, clockDrift);
+    }
+
+    /** Returns the longest lease that a leader requests when acknowledgements are slow. */
+    public long leaseNanosMax() {
+        return Math.min(2 * leaseNanos, ElectionMessage.LEASE_NANOS_MAX);
+    }
+
+    /** Returns the shortest lease that lets a leader act for a time, within the bounds of a lease. */
+    long leaseNanos(long actingNanos) {
+        return Math.clamp((long) (actingNanos * (1 + clockDrift) / (1 - clockDrift)) + 2, leaseNanos, leaseNanosMax());
     }
 
     private static long shortened(long leaseNanos, double drift) {

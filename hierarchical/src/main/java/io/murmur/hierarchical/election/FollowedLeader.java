@@ -85,7 +85,7 @@ final class FollowedLeader {
         if (currentTerm && heartbeat.round() < round && trustsRounds()) {
             return ElectionRejection.STALE_ROUND;
         }
-        if (heartbeat.leaseNanos() > context.settings.leaseNanos()) {
+        if (heartbeat.leaseNanos() > context.settings.leaseNanosMax()) {
             return ElectionRejection.LEASE_TOO_LONG;
         }
         Ids members = heartbeat.electorate().members();
@@ -108,7 +108,7 @@ final class FollowedLeader {
             respond(from, heartbeat);
         } else {
             learn(heartbeat);
-            lease.grant(leader, context.nowNanos + heartbeat.leaseNanos());
+            lease.extend(leader, context.nowNanos + heartbeat.leaseNanos());
             respond(from, heartbeat);
             context.follow();
         }

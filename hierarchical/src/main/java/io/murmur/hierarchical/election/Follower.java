@@ -52,16 +52,16 @@ final class Follower implements Role {
      */
     private long timeoutNanos() {
         ElectionSettings settings = context.settings;
-        if (campaignsAtOnce()) {
+        if (context.campaignsAtOnce()) {
             return 0;
         }
         int rank = context.followed.deputies.indexOf(context.id);
         if (rank >= 0) {
-            return (rank + 1) * settings.stepNanos();
+            return settings.stepNanos() + rank * context.stepNanos();
         }
         long spread = settings.spreadNanos();
         long behind = spread * (ElectionMessage.PRIORITY_MAX - context.priority()) / ElectionMessage.PRIORITY_MAX;
-        long deputiesNanos = (context.followed.deputies.size() + 1) * settings.stepNanos();
+        long deputiesNanos = settings.stepNanos() + context.followed.deputies.size() * context.stepNanos();
         return deputiesNanos + behind + (long) (context.random.nextDouble() * Math.max(spread, jitterNanos()));
     }
 
@@ -70,21 +70,12 @@ final class Follower implements Role {
      * minority's retries.
      */
     private long backoffNanos() {
-        if (context.failures == 0 || campaignsAtOnce()) {
+        if (context.failures == 0 || context.campaignsAtOnce()) {
             return 0;
         }
         long max = context.settings.stepNanos() << Math.min(context.failures, DOUBLINGS_MAX);
         return (long)
                 (context.random.nextDouble() * Math.min(max, Math.max(context.settings.leaseNanos(), jitterNanos())));
-    }
-
-    /**
-     * Returns whether this member is the initial candidate, and has been failing for less than two leases. Its
-     * pre-votes hold back all who grant them, so one that gets no timely response must give way.
-     */
-    private boolean campaignsAtOnce() {
-        return context.isInitialCandidate()
-                && context.failures < 2 * context.settings.leaseNanos() / context.settings.candidacyNanos();
     }
 
     /** Returns the jitter range in which about one member campaigns per step. */
@@ -128,6 +119,11 @@ final class Follower implements Role {
             reconsider(due);
         } else if (context.nowNanos < campaignNanos) {
             resetTimer();
+        } else if (context.host.lagNanos() > context.settings.heartbeatNanos()) {
+            // a heartbeat may be waiting behind this timer, and members that stalled together must not campaign
+            // together
+            context.deferredUntilNanos = context.nowNanos + context.settings.heartbeatNanos();
+            enter();
         } else if (context.mayCampaign()) {
             context.enter(new PreCandidate(context));
         }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the progress of a leader's followers and the start of its lease. */
+/** Tracks the progress of a leader's followers. */
 final class FollowerTracker {
     private final long self;
     private Ids members = Ids.NONE;
@@ -15,12 +15,8 @@ final class FollowerTracker {
     /** The members in the same order, without the leader. */
     private List<FollowerProgress> followers = List.of();
 
-    private long leasedNanos;
-
-    /** Until the first lease is granted, the lease period counts from {@code electedNanos}. */
-    FollowerTracker(long self, long electedNanos) {
+    FollowerTracker(long self) {
         this.self = self;
-        this.leasedNanos = electedNanos;
     }
 
     /** Replaces the members, retaining the progress of those that remain. */
@@ -65,23 +61,6 @@ final class FollowerTracker {
             best = follower.relaysBetterThan(best) ? follower : best;
         }
         return best;
-    }
-
-    /** Returns the start of the current lease: the send time of the latest heartbeat that a quorum acknowledged. */
-    long leasedNanos() {
-        return leasedNanos;
-    }
-
-    /**
-     * Advances the start of the lease to {@code nanos} if a quorum, including the leader, has acknowledged a heartbeat
-     * sent at or after it.
-     */
-    boolean renew(long nanos, int quorum) {
-        if (countResponsive(nanos) < quorum || nanos < leasedNanos) {
-            return false;
-        }
-        leasedNanos = nanos;
-        return true;
     }
 
     /** Counts the members, including the leader, that acknowledged a heartbeat sent since {@code sinceNanos}. */

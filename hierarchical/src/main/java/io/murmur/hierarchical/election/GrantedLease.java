@@ -17,6 +17,11 @@ final class GrantedLease {
         untilNanos = endNanos;
     }
 
+    /** Grants a lease, without shortening one that the same member holds. */
+    void extend(long to, long endNanos) {
+        grant(to, to == holder ? Math.max(untilNanos, endNanos) : endNanos);
+    }
+
     /** Returns whether the lease forbids voting for a candidate. */
     boolean excludes(long candidate, long nowNanos) {
         return candidate != holder && nowNanos < untilNanos;

@@ -5,16 +5,18 @@ import io.murmur.hierarchical.wire.Slice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One round of heartbeats: its start time, its configuration and the slice assigned to each relay. */
+/** One round of heartbeats: its start time, its lease, its configuration and the slice assigned to each relay. */
 final class HeartbeatRound {
     final int count;
     final long sentNanos;
+    final long leaseNanos;
     final Configuration configuration;
     private final List<Assignment> relays = new ArrayList<>();
 
     private record Assignment(long relay, Slice slice) {}
 
-    HeartbeatRound(int count, long sentNanos, Configuration configuration) {
+    HeartbeatRound(int count, long sentNanos, long leaseNanos, Configuration configuration) {
+        this.leaseNanos = leaseNanos;
         this.count = count;
         this.sentNanos = sentNanos;
         this.configuration = configuration;

@@ -38,13 +38,13 @@ final class HeartbeatRounds {
     }
 
     /** Sends a heartbeat to every member, directly or through relays. */
-    void startRound() {
+    HeartbeatRound startRound(long leaseNanos) {
         context.withdraw();
-        forget(context.nowNanos - context.settings.leaseNanos());
+        forget(context.nowNanos - leaseNanos);
         List<FollowerProgress> missed = missed();
         count++;
         direct = !missed.isEmpty();
-        HeartbeatRound round = new HeartbeatRound(count, context.nowNanos, context.configuration());
+        HeartbeatRound round = new HeartbeatRound(count, context.nowNanos, leaseNanos, context.configuration());
         rounds[Math.floorMod(count, RETAINED)] = round;
         for (FollowerProgress follower : missed) {
             follower.directRound = count;
@@ -53,6 +53,7 @@ final class HeartbeatRounds {
         for (List<FollowerProgress> slice : slices()) {
             send(round, slice, FollowerTracker.relay(slice));
         }
+        return round;
     }
 
     /** Returns up to {@code directMax} members that the last round missed, least recently contacted first. */
@@ -156,7 +157,7 @@ final class HeartbeatRounds {
                 context.id,
                 slice,
                 round.count,
-                context.settings.leaseNanos(),
+                round.leaseNanos,
                 round.configuration.stamp().number(),
                 lacking ? Ids.NONE : context.followed.deputies,
                 lacking ? round.configuration.electorate() : Electorate.NONE);

@@ -29,12 +29,12 @@ final class Leader implements Role {
     private final long electedNanos;
     private final FollowerTracker followers;
     private final HeartbeatRounds rounds;
+    private final LeaderLease lease;
 
     private long nextHeartbeatNanos;
     /** When unresponsive relays are replaced. */
     private long relayDeadlineNanos;
-    /** Whether a quorum has granted a lease in this term. */
-    private boolean leased;
+
     /**
      * When the leader gives up because the next configuration cannot be persisted; {@link Long#MAX_VALUE} for never.
      */
@@ -46,15 +46,17 @@ final class Leader implements Role {
     /** The observed membership that the configuration was last found to match, or null. */
     private @Nullable Ids matched;
 
-    Leader(ElectionContext context, Poll votes) {
-        this(context, votes.granted(), votes.relays());
+    /** A relayed vote takes three hops, and the acknowledgement of a relayed heartbeat four. */
+    Leader(ElectionContext context, Poll votes, long voteNanos) {
+        this(context, votes.granted(), votes.relays(), voteNanos * 4 / 3);
     }
 
-    private Leader(ElectionContext context, Ids voters, Ids relays) {
+    private Leader(ElectionContext context, Ids voters, Ids relays, long delayNanos) {
         this.context = context;
         this.term = context.term();
         this.electedNanos = context.nowNanos;
-        this.followers = new FollowerTracker(context.id, context.nowNanos);
+        this.followers = new FollowerTracker(context.id);
+        this.lease = new LeaderLease(context, delayNanos);
         followers.setMembers(context.configuration().members());
         followers.elected(voters, relays);
         this.rounds = new HeartbeatRounds(context, followers);
@@ -62,10 +64,10 @@ final class Leader implements Role {
 
     /** Returns the leader of an {@link ElectedTerm}, to which every follower has just granted a lease. */
     static Leader leased(ElectionContext context) {
-        Leader leader = new Leader(context, context.configuration().members(), Ids.NONE);
+        Leader leader = new Leader(context, context.configuration().members(), Ids.NONE, 0);
         int number = context.configuration().stamp().number();
         leader.followers.all().forEach(follower -> follower.acknowledged(context.nowNanos, number, context.priority()));
-        leader.leased = true;
+        leader.lease.assume();
         return leader;
     }
 
@@ -84,18 +86,13 @@ final class Leader implements Role {
     }
 
     long actsUntilNanos() {
-        return leased ? expiryNanos() : Long.MIN_VALUE;
-    }
-
-    /** Returns when the lease expires or, before the first lease, the deadline for acquiring one. */
-    private long expiryNanos() {
-        return followers.leasedNanos() + context.settings.actingNanos();
+        return lease.isGranted() ? lease.expiryNanos() : Long.MIN_VALUE;
     }
 
     @Override
     public void enter() {
         context.followed.lead();
-        if (leased) { // an assumed term: stagger the groups' heartbeats
+        if (lease.isGranted()) { // an assumed term: stagger the groups' heartbeats
             relayDeadlineNanos =
                     context.nowNanos + (long) (context.random.nextDouble() * context.settings.heartbeatNanos());
             nextHeartbeatNanos = relayDeadlineNanos;
@@ -120,7 +117,7 @@ final class Leader implements Role {
 
     @Override
     public void fire() {
-        if (context.nowNanos >= expiryNanos()) {
+        if (context.nowNanos >= lease.expiryNanos()) {
             stepDown(Reason.LEASE_ENDED);
         } else if (context.configuration().stamp().term() < term) {
             restamp();
@@ -136,7 +133,7 @@ final class Leader implements Role {
     }
 
     private void resetTimer() {
-        context.setTimer(Math.min(relayDeadlineNanos, expiryNanos()) - context.nowNanos);
+        context.setTimer(Math.min(relayDeadlineNanos, lease.expiryNanos()) - context.nowNanos);
     }
 
     private void sendHeartbeats() {
@@ -150,13 +147,19 @@ final class Leader implements Role {
             leave();
             return;
         }
+        reportUnresponsive();
         context.followed.deputies = deputies();
-        rounds.startRound();
+        HeartbeatRound round = rounds.startRound(lease.request());
         nextHeartbeatNanos = context.nowNanos + context.settings.heartbeatNanos();
-        relayDeadlineNanos = context.nowNanos
-                + (long) (context.settings.heartbeatNanos() * (leased ? RELAY_TIMEOUT : INITIAL_RELAY_TIMEOUT));
-        renew(context.nowNanos);
+        relayDeadlineNanos = Math.min(context.nowNanos + relayTimeoutNanos(), nextHeartbeatNanos);
+        renew(round);
         resetTimer();
+    }
+
+    /** A relay that is only as slow as the others is not replaced, because that would add to the load. */
+    private long relayTimeoutNanos() {
+        double share = lease.isGranted() ? RELAY_TIMEOUT : INITIAL_RELAY_TIMEOUT;
+        return Math.max((long) (context.settings.heartbeatNanos() * share), 2 * context.host.timeoutNanos(0));
     }
 
     /** Returns the member to hand over to, or {@link HardState#NO_MEMBER}. Other standby members have priority 0. */
@@ -182,7 +185,26 @@ final class Leader implements Role {
     }
 
     private long recentNanos() {
-        return context.nowNanos - context.settings.leaseNanos();
+        return context.nowNanos - lease.nanos();
+    }
+
+    /** Returns whether a follower has acknowledged the latest round whose acknowledgements are due. */
+    boolean isResponsive(long member) {
+        FollowerProgress follower = followers.find(member);
+        return follower != null && follower.respondedSince(dueNanos());
+    }
+
+    private long dueNanos() {
+        return context.nowNanos - (context.settings.heartbeatNanos() + lease.delayNanos()) * 5 / 4;
+    }
+
+    private void reportUnresponsive() {
+        long dueNanos = dueNanos();
+        for (FollowerProgress follower : followers.all()) {
+            if (electedNanos <= dueNanos && !follower.respondedSince(dueNanos)) {
+                context.host.unresponsive(follower.id);
+            }
+        }
     }
 
     /** Handles a late vote, which still shows that the member is alive. */
@@ -208,7 +230,7 @@ final class Leader implements Role {
             onHigherTerm(from, ack);
         } else {
             follower.acknowledged(round.sentNanos, number(ack.stamp()), ack.priority());
-            renew(round.sentNanos);
+            renew(round);
         }
     }
 
@@ -227,7 +249,7 @@ final class Leader implements Role {
                     follower.acknowledged(round.sentNanos, ack.holds() ? acks.number() : 0, ack.priority());
                 }
             }
-            renew(round.sentNanos);
+            renew(round);
         }
     }
 
@@ -255,9 +277,11 @@ final class Leader implements Role {
         return stamp.term() == term ? stamp.number() : 0;
     }
 
-    private void renew(long sentNanos) {
-        if (followers.renew(sentNanos, context.configuration().quorum()) && !leased) {
-            leased = true;
+    private void renew(HeartbeatRound round) {
+        if (!lease.covers(round)
+                && followers.countResponsive(round.sentNanos)
+                        >= context.configuration().quorum()
+                && lease.renew(round)) {
             context.host.observe(new ElectionEvent.LeaseAcquired(term));
         }
     }
@@ -412,6 +436,7 @@ final class Leader implements Role {
 
     private void stepDown(Reason reason) {
         resign(reason, false);
+        context.followed.lease.grant(HardState.NO_MEMBER, context.nowNanos);
         context.enter(new Follower(context));
     }
 

@@ -38,7 +38,8 @@ final class LeaderSurvey {
 
     /** Returns how long to wait for the whole sample. */
     long timeoutNanos() {
-        return context.settings.heartbeatNanos() / 4;
+        return Math.min(
+                context.host.timeoutNanos(context.settings.heartbeatNanos() / 4), context.settings.heartbeatNanos());
     }
 
     /** Returns whether the next heartbeat is about due, so that no more responses are expected. */
@@ -48,7 +49,7 @@ final class LeaderSurvey {
 
     /** Returns whether the responses are too old to use. */
     boolean isStale() {
-        return ageNanos() >= 2 * context.settings.heartbeatNanos();
+        return ageNanos() >= 8 * timeoutNanos();
     }
 
     private long ageNanos() {

@@ -113,7 +113,9 @@ final class Poll {
 
     private void sendRequests() {
         attempts++;
-        context.setTimer(context.settings.candidacyNanos() / ATTEMPTS_MAX);
+        // the founders of a group enter it one by one, so its initial candidate does not back off
+        long timeoutNanos = context.campaignsAtOnce() ? context.measuredCandidacyNanos() : context.candidacyNanos();
+        context.setTimer(timeoutNanos / ATTEMPTS_MAX);
         context.withdraw();
         int enough = attempts > 1 || alive.size() == 0 ? Ids.MAX : configuration.quorum() - 1 + SPARE;
         for (List<Long> slice : orderedSlices()) {

@@ -35,6 +35,9 @@ final class PreCandidate implements Role, Poll.Requester {
     @Override
     public void enter() {
         context.host.observe(new ElectionEvent.BecamePreCandidate(term));
+        if (context.followed.leader() != HardState.NO_MEMBER) {
+            context.host.unresponsive(context.followed.leader());
+        }
         poll.start();
     }
 

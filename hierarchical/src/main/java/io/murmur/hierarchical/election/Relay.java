@@ -91,7 +91,9 @@ final class Relay {
 
     private void waitForMore() {
         waiting = true;
-        timerToken = context.schedule(context.settings.collectNanos());
+        long collectNanos = context.settings.collectNanos();
+        timerToken = context.schedule(
+                Math.max(collectNanos, Math.min(context.host.timeoutNanos(0), context.settings.heartbeatNanos() / 2)));
     }
 
     void fire(long token) {

@@ -84,7 +84,7 @@ record Voter(ElectionContext context) {
 
     private void deferIfLeased(ElectionMessage.VoteRequest request, @Nullable ElectionRejection rejection) {
         if (rejection == ElectionRejection.LEASE) {
-            context.deferredVote = new Deferred(request, context.nowNanos + context.settings.candidacyNanos());
+            context.deferredVote = new Deferred(request, context.nowNanos + context.measuredCandidacyNanos());
         }
     }
 

@@ -16,6 +16,7 @@ import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionWriter;
 import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeDigest;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Refusal;
@@ -63,6 +64,11 @@ public final class LocalGroup implements ElectionHost {
     private long confirmedNanos;
     /** When this agent last won an election. */
     private long wonNanos;
+
+    /** The digest that heartbeats carry: this leader's own, or the last one received. */
+    private int digest;
+
+    private long digestNanos;
 
     /** Resolves the addresses of a unit's members. */
     private record Resolver(AddressBook book, int level) implements LongFunction<@Nullable Address> {
@@ -259,6 +265,21 @@ public final class LocalGroup implements ElectionHost {
         return Math.min(leaderlessNanos(), local.nowNanos() - confirmedNanos);
     }
 
+    /** Sets the digest of the leader's view, or {@link TreeDigest#NONE}. Heartbeats from this agent then carry it. */
+    public void digest(int ofLeader) {
+        digest = ofLeader;
+        digestNanos = local.nowNanos();
+    }
+
+    /** Returns the digest if it came with one of the last two heartbeats, or {@link TreeDigest#NONE}. */
+    public int digest() {
+        return isLed() ? digestWithin(2 * groups.settings().election().heartbeatNanos()) : TreeDigest.NONE;
+    }
+
+    private int digestWithin(long nanos) {
+        return leads() || local.nowNanos() - digestNanos <= nanos ? digest : TreeDigest.NONE;
+    }
+
     /** Returns the election's term as a term of the swarm, which it is while this group is the top. */
     public SwarmTerm swarmTerm() {
         return new SwarmTerm(group(), election.term());
@@ -305,6 +326,11 @@ public final class LocalGroup implements ElectionHost {
                     - TreeMessage.ADDRESS_LIST_BYTES;
             writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
+        // a relay forwards only the digest that came with this heartbeat
+        int forwarded = digestWithin(groups.settings().election().heartbeatNanos() / 2);
+        if (message instanceof ElectionMessage.Heartbeat && forwarded != TreeDigest.NONE) {
+            TreeDigest.append(forwarded, bytes(signature) + bytes(message), datagram);
+        }
         return (signature == null || ElectionWriter.append(signature, datagram))
                 && ElectionWriter.append(message, datagram)
                 && local.sendUrgent(address, datagram);
@@ -314,6 +340,28 @@ public final class LocalGroup implements ElectionHost {
         if (!members.isEmpty()) {
             datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group(), members)));
         }
+    }
+
+    @Override
+    public long timeoutNanos(long floorNanos) {
+        return level == 0 ? local.memberTimeoutNanos(floorNanos) : local.timeoutNanos(floorNanos);
+    }
+
+    @Override
+    public void unresponsive(long member) {
+        if (level == 0) {
+            local.probe(member);
+        }
+    }
+
+    @Override
+    public boolean extendsLeases() {
+        return !groups.hasOlderMembers();
+    }
+
+    @Override
+    public long lagNanos() {
+        return local.lagNanos();
     }
 
     @Override
@@ -380,6 +428,7 @@ public final class LocalGroup implements ElectionHost {
         if (event instanceof ElectionEvent.BecameLeader) {
             wonNanos = local.nowNanos();
             proven = null;
+            digest = TreeDigest.NONE;
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }

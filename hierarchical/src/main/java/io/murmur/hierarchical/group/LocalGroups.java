@@ -39,6 +39,10 @@ public final class LocalGroups extends TreeKnowledge {
     private @Nullable Seats seats;
     private @Nullable GroupPolls polls;
     private boolean expedited;
+
+    /** When an agent of release 0.3 last reported to this one. */
+    private long olderNanos = Long.MIN_VALUE / 2;
+
     /** The live members of the latest roster that was read. */
     private @Nullable LiveMembers live;
 
@@ -114,6 +118,15 @@ public final class LocalGroups extends TreeKnowledge {
         if (proven != null && group == local.group()) {
             proven.add(agent);
         }
+    }
+
+    /** Records a report from an agent of release 0.3. */
+    public void onOlderMember() {
+        olderNanos = local.nowNanos();
+    }
+
+    boolean hasOlderMembers() {
+        return local.nowNanos() - olderNanos < settings.formation().vanishedNanos();
     }
 
     /** Returns whether a live member of the roster counts. If senders are proven, a leader excludes invented ones. */

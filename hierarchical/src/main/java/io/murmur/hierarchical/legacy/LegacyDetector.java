@@ -112,11 +112,19 @@ public final class LegacyDetector {
         }
     }
 
+    /** Returns whether the next report has nothing to find out about the leader or the members. */
+    public boolean isSettled() {
+        return leaderRelease == Release.NEW && !hasLegacyMembers();
+    }
+
     /** Handles a Hello. Returns false if it is malformed. */
     public boolean receive(int index, DatagramReader datagram, Reply reply) {
         Hello hello = Hello.read(datagram, index);
         if (hello == null) {
             return false;
+        }
+        if (!hello.grantsLongLeases()) {
+            groups.onOlderMember();
         }
         if (hello.isResponse()) {
             onResponse(hello, datagram.sender());

@@ -3,6 +3,7 @@ package io.murmur.hierarchical.report;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
+import io.murmur.hierarchical.group.LostGroups;
 import io.murmur.hierarchical.group.RateLimit;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.tree.Contact;
@@ -40,6 +41,11 @@ public final class LeaderDirectory {
     private final DirectorySync directories;
     private final RateLimit chains;
     private final RateLimit indexes;
+
+    /** The version of the lost groups, and when this leader first saw it. */
+    private long lossesVersion;
+
+    private long lossesNanos;
 
     LeaderDirectory(AgentContext local, LocalGroups groups, HierarchySettings settings, DirectorySync directories) {
         this.local = local;
@@ -187,6 +193,17 @@ public final class LeaderDirectory {
         if (replaced != 0) {
             remove(level, replaced);
         }
+    }
+
+    /** Returns whether the lost groups changed so recently that members must report, to be sent the records. */
+    boolean hasNewLosses() {
+        LostGroups losses = groups.losses();
+        if (losses != null && losses.version() != lossesVersion) {
+            lossesVersion = losses.version();
+            lossesNanos = local.nowNanos();
+        }
+        return losses != null
+                && local.nowNanos() - lossesNanos < settings.formation().vanishedNanos();
     }
 
     /** Removes a dissolved group. */

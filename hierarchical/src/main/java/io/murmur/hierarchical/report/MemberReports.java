@@ -81,6 +81,15 @@ public final class MemberReports {
         return summary;
     }
 
+    /** Dates the reports of members forward that arrived since {@code sinceNanos}, and that still hold at a later time. */
+    void confirm(LongPredicate members, long sinceNanos, long laterMillis) {
+        for (int row = 0; row < size; row++) {
+            if (asOfMillis[row] < laterMillis && reportedNanos[row] >= sinceNanos && members.test(ids[row])) {
+                asOfMillis[row] = laterMillis;
+            }
+        }
+    }
+
     /** Starts the timeout for each listed group that is not tracked yet. */
     void expect(Directory directory, long nowNanos) {
         for (int i = 0; i < directory.size(); i++) {

@@ -11,9 +11,11 @@ import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeDigest;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.List;
@@ -22,14 +24,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends and receives the periodic reports of members to their leaders. A leader reports to the parent unit on behalf of
- * its group. A report gets a response only if the member's view of the tree differs from the leader's.
+ * its group. A report gets a response only if the member's view of the tree differs from the leader's. Heartbeats carry
+ * the digest of that view, so a member that has it, and has nothing new to report, can skip most reports.
  */
 public final class Reports {
     private static final long NEVER = Long.MIN_VALUE;
 
+    /** A change of load counts as news from this many thousandths on. */
+    private static final int LOAD_STEP = 50;
+
     private final AgentContext local;
     private final LocalGroups groups;
     private final LegacyDetector legacy;
+    private final ReportSchedule schedule = new ReportSchedule();
 
     /** Null until this agent leads a group, or its view of the tree needs an update. */
     private @Nullable DirectorySync sync;
@@ -73,6 +80,24 @@ public final class Reports {
         if (summaries != null) {
             summaries.tick();
         }
+    }
+
+    /**
+     * Publishes a leader's view in its heartbeats, and lets a follower that receives them rely on the leader's probes.
+     * Runs after each report.
+     */
+    public void updateDigest() {
+        LocalGroup group = groups.at(0);
+        if (group != null && group.leads()) {
+            // a member that is no voter gets no heartbeats, so nobody would notice its failure
+            boolean monitors = local.roster().live()
+                    <= group.election().configuration().members().size();
+            boolean complete = monitors
+                    && !legacy.hasLegacyMembers()
+                    && !directories().leaderDirectory().hasNewLosses();
+            group.digest(complete ? TreeDigest.of(groups.tree().chainDigest(0, reach, whole)) : TreeDigest.NONE);
+        }
+        local.monitored(group != null && !group.leads() && group.digest() != TreeDigest.NONE);
     }
 
     /** Returns the highest level with a reachable leader, or -1. */
@@ -124,19 +149,34 @@ public final class Reports {
                 ? Summaries.own(local, groups)
                 : summaries().of(membership.level() - 1);
         groups.tree(groups.tree().knowing(groups.tree().replicatedLevel(membership.level(), local.id())));
+        long chain = groups.tree().chainDigest(membership.level(), reach, whole);
+        if (membership.level() == 0 && isRedundant(membership, leader, summary, chain)) {
+            return;
+        }
         TreeMessage.Report report = new TreeMessage.Report(
                 membership.level(),
                 membership.group(),
                 replaced(membership.level()),
                 membership.level() == 0 ? null : groups.tree().unit(membership.level() - 1),
                 summary,
-                groups.tree().chainDigest(membership.level(), reach, whole),
+                chain,
                 groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
         legacy.annotate(membership, leader.id(), datagram);
         groups.reportedTo(leader.id());
         TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
+    }
+
+    /** A node always reports, because only its reports show which directories it lacks. */
+    private boolean isRedundant(LocalGroup membership, Contact leader, Summary own, long chain) {
+        long state =
+                SplitMix64.mix(own.root(), leader.id(), membership.election().term());
+        long status = SplitMix64.mix(local.self().incarnation(), own.loads() / LOAD_STEP, own.absent() ? 1 : 0);
+        return !schedule.isDue(Long.hashCode(state ^ status))
+                && membership.digest() == TreeDigest.of(chain)
+                && groups.tree().replicatedLevel(0, local.id()) == 0
+                && legacy.isSettled();
     }
 
     /** Returns the predecessor of the group that this agent leads below a level, or 0. */
@@ -259,6 +299,7 @@ public final class Reports {
             if (unit.level() == above.height()) {
                 new KnownTerm(local, groups).observe(SwarmTerm.of(unit));
             }
+            updateDigest();
         }
     }
 

@@ -180,7 +180,18 @@ public final class Summaries {
                 byLevel.get(level).clear();
             } else if (level == 0) {
                 byLevel.get(0).retain(this::isLive);
+                confirmSkipped(membership);
             }
         }
+    }
+
+    /** A member that acknowledges heartbeats would have reported a change by now. */
+    private void confirmSkipped(LocalGroup group) {
+        long reportNanos = settings.formation().reportNanos();
+        byLevel.getFirst()
+                .confirm(
+                        member -> group.election().isResponsive(local.nowNanos(), member),
+                        local.nowNanos() - (ReportSchedule.INTERVALS_MAX + LATE_REPORTS) * reportNanos,
+                        local.nowMillis() - reportNanos / NANOS_PER_MILLI);
     }
 }

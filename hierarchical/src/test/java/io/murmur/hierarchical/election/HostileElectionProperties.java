@@ -232,7 +232,7 @@ class HostileElectionProperties {
         assertRejects(election, 4, heartbeat(4, 3, 8, LEASE), ElectionRejection.SECOND_LEADER);
         assertRejects(election, 2, heartbeat(2, 2, 8, LEASE), ElectionRejection.STALE_TERM);
         assertRejects(election, 2, heartbeat(2, 3, 6, LEASE), ElectionRejection.STALE_ROUND);
-        assertRejects(election, 2, heartbeat(2, 3, 8, LEASE + 1), ElectionRejection.LEASE_TOO_LONG);
+        assertRejects(election, 2, heartbeat(2, 3, 8, 2 * LEASE + 1), ElectionRejection.LEASE_TOO_LONG);
         ElectionMessage outside = new ElectionMessage.Heartbeat(
                 GROUP, 4, 2, Slice.NONE, 1, LEASE, 2, Ids.NONE, Electorate.of(Ids.of(1, 3, 4, 5)));
         assertRejects(election, 2, outside, ElectionRejection.LEADER_OUTSIDE);

@@ -65,7 +65,7 @@ public final class LeaderChecker {
     void stepped(Node node) {
         if (node.acts()) {
             Configuration configuration = node.election().configuration();
-            boolean leased = leases.cover(node, net.settings.actingNanos(), configuration);
+            boolean leased = leases.cover(node, configuration);
             require(leased, node.id + " acts without a quorum's leases");
             for (Node other : net.nodes()) {
                 require(other == node || !other.acts(), node.id + " acts while " + other.id + " does");
@@ -132,7 +132,7 @@ public final class LeaderChecker {
                 Long kept = votes.get(new Ballot(node.id, response.term()));
                 require(!response.granted() || (kept != null && kept == to), "a vote was sent before it was persisted");
             }
-            case ElectionMessage.Heartbeat heartbeat -> leases.sent(node, heartbeat);
+            case ElectionMessage.Heartbeat heartbeat -> leases.sent(node, heartbeat, net.settings);
             case ElectionMessage.HeartbeatAcks acks -> vouched(acks);
             case ElectionMessage.PreVote _,
                     ElectionMessage.PreVoteResponse _,

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.testing;
 
 import io.murmur.hierarchical.election.Configuration;
+import io.murmur.hierarchical.election.ElectionSettings;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import java.util.HashMap;
@@ -10,8 +11,8 @@ import java.util.Set;
 
 /** The ground truth of which heartbeats reached which members. */
 final class Leases {
-    private final Map<Beat, Long> sentNanos = new HashMap<>();
-    private final Map<Hearer, Long> heardNanos = new HashMap<>();
+    private final Map<Beat, Long> expiryNanos = new HashMap<>();
+    private final Map<Hearer, Long> grantedNanos = new HashMap<>();
     private final Set<Hearing> hearings = new HashSet<>();
 
     /** Each leader's current and previous configuration. Leases from the previous one count until they expire. */
@@ -25,17 +26,20 @@ final class Leases {
 
     private record Hearing(long member, Beat beat) {}
 
-    /** Records when a leader first sent a heartbeat, on its own clock. */
-    void sent(Node node, ElectionMessage.Heartbeat heartbeat) {
+    /** Records until when a heartbeat lets its leader act, on its own clock. */
+    void sent(Node node, ElectionMessage.Heartbeat heartbeat, ElectionSettings settings) {
         if (heartbeat.origin() == node.id) {
-            sentNanos.putIfAbsent(new Beat(heartbeat.term(), heartbeat.round()), node.clockNanos());
+            expiryNanos.putIfAbsent(
+                    new Beat(heartbeat.term(), heartbeat.round()),
+                    node.clockNanos() + settings.actingNanos(heartbeat.leaseNanos()));
         }
     }
 
     void heard(long member, ElectionMessage.Heartbeat heartbeat) {
         Beat beat = new Beat(heartbeat.term(), heartbeat.round());
         hearings.add(new Hearing(member, beat));
-        heardNanos.merge(new Hearer(member, heartbeat.term()), sentNanos.getOrDefault(beat, Long.MIN_VALUE), Math::max);
+        grantedNanos.merge(
+                new Hearer(member, heartbeat.term()), expiryNanos.getOrDefault(beat, Long.MIN_VALUE), Math::max);
     }
 
     boolean hasHeard(long member, long term, int round) {
@@ -43,25 +47,25 @@ final class Leases {
     }
 
     /**
-     * Returns whether a quorum of the leader's current or previous configuration received a heartbeat sent in the last
-     * {@code nanos}.
+     * Returns whether a quorum of the leader's current or previous configuration received a heartbeat whose lease
+     * has not expired.
      */
-    boolean cover(Node leader, long nanos, Configuration configuration) {
+    boolean cover(Node leader, Configuration configuration) {
         Configuration known = present.put(leader.id, configuration);
         if (known != null && !known.equals(configuration)) {
             previous.put(leader.id, known);
         }
         Configuration before = previous.getOrDefault(leader.id, configuration);
-        return covers(leader, nanos, configuration) || covers(leader, nanos, before);
+        return covers(leader, configuration) || covers(leader, before);
     }
 
-    private boolean covers(Node leader, long nanos, Configuration configuration) {
+    private boolean covers(Node leader, Configuration configuration) {
         Ids members = configuration.members();
         int heard = 0;
         for (int i = 0; i < members.size(); i++) {
-            Long since =
-                    heardNanos.get(new Hearer(members.at(i), leader.election().term()));
-            boolean bound = since != null && leader.clockNanos() - since < nanos;
+            Long until =
+                    grantedNanos.get(new Hearer(members.at(i), leader.election().term()));
+            boolean bound = until != null && leader.clockNanos() < until;
             heard += bound || members.at(i) == leader.id ? 1 : 0;
         }
         return heard >= configuration.quorum();
