@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.Main;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +116,7 @@ class LauncherTest {
         Path launcher = root.resolve("murmur");
         if (!Files.exists(launcher)) {
             Files.writeString(root.resolve("pom.xml"), "");
-            Files.writeString(launcher, launcher());
+            Files.writeString(launcher, launcher().replace("\nsystem=\n", "\nsystem='" + root + "'\n"));
             for (String jar : List.of("agent/sidecar/target/murmur-sidecar-1.jar", "sim/target/murmur-sim-1.jar")) {
                 Files.createDirectories(root.resolve(jar).getParent());
                 Files.writeString(root.resolve(jar), "");
@@ -167,6 +169,44 @@ class LauncherTest {
         Files.move(root.resolve("jdk"), root.resolve("runtime"));
         List<String> installed = launched(root, "--help", Map.of());
         assertTrue(installed.contains("members") && !installed.contains("schema"), installed.toString());
+    }
+
+    @Test
+    void requestsHugePagesOnlyWhereTheKernelHasThem(@TempDir Path root) throws Exception {
+        String option = "-XX:+UseTransparentHugePages";
+        assertFalse(launched(root, "sim", Map.of()).contains(option), "as on macOS");
+        Path enabled = Files.createDirectories(root.resolve("sys/kernel/mm/transparent_hugepage"))
+                .resolve("enabled");
+        Files.writeString(enabled, "always madvise [never]\n");
+        assertFalse(launched(root, "sim", Map.of()).contains(option));
+        Files.writeString(enabled, "always [madvise] never\n");
+        assertTrue(launched(root, "sim", Map.of()).contains(option));
+    }
+
+    @Test
+    void trimsTheNativeHeapOnlyOnLinux(@TempDir Path root) throws Exception {
+        for (String system : List.of("Linux", "Darwin")) {
+            Path uname = Files.writeString(root.resolve("uname"), "#!/bin/sh\necho " + system);
+            assertTrue(uname.toFile().setExecutable(true));
+            List<String> words = launched(root, "agent", Map.of("PATH", root + ":" + System.getenv("PATH")));
+            assertTrue(words.contains(Main.class.getName()), system);
+            assertEquals(system.equals("Linux"), String.join(" ", words).contains("TrimNativeHeap"), system);
+        }
+    }
+
+    @Test
+    void keepsTheJvmsWarningsOutOfStandardOutput(@TempDir Path root) throws Exception {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        launched(root, "sim", Map.of()).stream()
+                .filter(option -> option.startsWith("-Xlog"))
+                .forEach(command::add);
+        // a young generation as large as the heap draws a warning on any system
+        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx16m", "-Xmn16m", "-version"));
+        Process java = new ProcessBuilder(command).start();
+
+        assertEquals("", new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        assertTrue(new String(java.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).contains("[warning]"));
     }
 
     private static List<String> collectors(Path root, String command, Map<String, String> environment)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real agents of release 0.2 share a swarm with those of this release. */
+/** Real agents of release 0.3 share a swarm with those of this release. */
 @Timeout(600)
 class EarlierReleaseIT {
     @BeforeAll
@@ -38,13 +38,13 @@ class EarlierReleaseIT {
                 }
             }
             agents.awaitTree();
-            Eventually.until(() -> agents.current().values().stream()
-                    .noneMatch(agent -> agent.node().view().legacy().isEmpty()));
             agents.awaitServices();
 
             agents.api(1).put("/v1/entries/first", "1");
             agents.awaitEntry("first", 200);
-            assertEquals(1, agents.get(0, "/v1/entries").path("entries").size(), "markers are hidden");
+            agents.api(4).put("/v1/entries/second", "2");
+            agents.awaitEntry("second", 200);
+            assertEquals(2, agents.get(0, "/v1/entries").path("entries").size(), "the agents' own entries are hidden");
 
             agents.kill(8);
             agents.awaitServices();

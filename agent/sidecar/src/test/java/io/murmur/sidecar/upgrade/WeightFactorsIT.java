@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent of release 0.2 cannot vote under a rule with factors. It stays a member, and learns no further results. */
+/** Voters of release 0.3 and of this release change to a rule with factors, once both have signed their support. */
 @Timeout(180)
 class WeightFactorsIT {
     @TempDir
@@ -36,7 +36,7 @@ class WeightFactorsIT {
     }
 
     @Test
-    void anAgentOfRelease02IsRefusedAsAVoterAndKeepsGossiping() throws Exception {
+    void aVoterIsRefusedUntilItSupportsFactorsAndThenLearnsResults() throws Exception {
         String _ = MixedAgents.oldClassPath();
         CommandRun.of("ca", "init", "--out=" + folder).expect(0);
         try (MixedAgents agents = new MixedAgents(folder)) {
@@ -49,19 +49,14 @@ class WeightFactorsIT {
             String id = CommandRun.at(current, "propose", "roll out v2", "--until=10m")
                     .expect(0)
                     .strip();
-            CommandRun.at(current, "vote", id, "accept").expect(0);
+            CommandRun.at(current, "vote", id, "accept").expect(0); // its weight is a quorum
             CommandRun.at(current, "decisions", id, "--wait=60s").expect(0);
-            Eventually.until(
-                    () -> agents.api(0).put("/v1/entries/after", "value").statusCode() == 200);
-            agents.awaitEntry("after", 200);
             Eventually.until(() ->
-                    agents.get(1, "/v1/questions/" + id).path("status").asText().equals("open"));
-            assertEquals(0, agents.get(1, "/v1/voters").at("/epoch/number").asInt(-1));
-            Eventually.until(() -> agents.api(1).get("/v1/health/ready").statusCode() == 200);
+                    agents.get(1, "/v1/questions/" + id).path("status").asText().equals("decided"));
+            assertEquals(1, agents.get(1, "/v1/voters").at("/epoch/number").asInt(-1));
         }
     }
 
-    /** The agent of this release holds a quorum alone, so it can hand over without the other. */
     private void switchToFactors(MixedAgents agents, Sidecar current) throws Exception {
         Eventually.until(() -> Files.exists(folder.resolve("data-1/a1.request")));
         ca("issue", file("data-0/a0.request"), "--voter", "--weight=9").expect(0);
@@ -73,6 +68,7 @@ class WeightFactorsIT {
         agents.awaitAll(
                 "the first voters", agent -> agents.get(agent, "/v1/voters").has("epoch") ? "" : "none");
 
+        agents.leave(1);
         String support = "--support=" + file("support");
         Eventually.until(() ->
                 CommandRun.at(current, "voters", support).err().matches("(?s).*no response from a1 \\(\\w+\\): .*"));
@@ -81,7 +77,11 @@ class WeightFactorsIT {
         String refusal =
                 ca("found", a0, a1, "--weights=factors", support, after, out).expectError(1);
         assertTrue(refusal.contains("a1 (") && !refusal.contains("a0 ("), refusal);
-        ca("found", a0, "--weights=factors", support, after, out).expect(0);
+
+        agents.startOld(1, MixedAgents.FLAT, 0);
+        String both = "--support=" + file("both");
+        Eventually.until(() -> !CommandRun.at(current, "voters", both).err().contains("no response"));
+        ca("found", a0, a1, "--weights=factors", both, after, out).expect(0);
         try (Events events = Requests.to(current).events("/v1/voters/watch", null)) {
             assertFalse(events.next().data().contains("\"rule\""));
             CommandRun.at(current, "found", file("next")).expect(0);
