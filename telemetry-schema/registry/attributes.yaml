@@ -51,6 +51,7 @@ attributes:
         - {id: census, value: census, brief: "The roll is invalid, or the library for ballots does not load. Reported only while that lasts.", stability: development}
         - {id: admission, value: admission, brief: "The agent is not admitted, or has no capacity for revocations. Reported only while that lasts.", stability: development}
         - {id: program, value: program, brief: "The program of an embedded agent has failed, or is blocked. Reported only while that lasts.", stability: development}
+        - {id: overload, value: overload, brief: "The agent repeatedly runs half a second or more late. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.

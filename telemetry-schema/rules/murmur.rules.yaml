@@ -203,6 +203,14 @@ groups:
         annotations:
           summary: "The program in agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has failed, or is blocked."
           description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
+      - alert: MurmurAgentOverloaded
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"overload\"}) > 0"
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) keeps running late."
+          description: "It drops stale requests, and may lose its lease. Give it more CPU, or look for swapping, CPU throttling and long garbage collections on its machine."
       - alert: MurmurStateFull
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"memory\"}) > 0"
         for: 15s

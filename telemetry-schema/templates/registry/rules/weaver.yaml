@@ -251,6 +251,13 @@ params:
       summary: "The program in agent AGENT has failed, or is blocked."
       description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
 
+    - alert: MurmurAgentOverloaded
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="overload"}) > 0
+      for: 1m
+      severity: warning
+      summary: "Agent AGENT keeps running late."
+      description: "It drops stale requests, and may lose its lease. Give it more CPU, or look for swapping, CPU throttling and long garbage collections on its machine."
+
     - alert: MurmurStateFull
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="memory"}) > 0
       for: 15s

@@ -504,7 +504,9 @@ public final class MurmurAttributes {
         /** The agent is not admitted, or has no capacity for revocations. Reported only while that lasts. */
         ADMISSION("admission"),
         /** The program of an embedded agent has failed, or is blocked. Reported only while that lasts. */
-        PROGRAM("program");
+        PROGRAM("program"),
+        /** The agent repeatedly runs half a second or more late. Reported only while that lasts. */
+        OVERLOAD("overload");
 
         private final String value;
 
@@ -1845,7 +1847,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program", "overload"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGGREGATE_OPERATION = new Attribute(MurmurAttributes.AGGREGATE_OPERATION, List.of("define", "delete", "report", "withdraw", "read", "prove"), Stability.DEVELOPMENT);
         static final Attribute CENSUS_OUTCOME = new Attribute(MurmurAttributes.CENSUS_OUTCOME, List.of("decided", "split", "expired", "cancelled"), Stability.DEVELOPMENT);

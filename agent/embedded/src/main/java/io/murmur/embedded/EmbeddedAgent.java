@@ -12,6 +12,7 @@ import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.log.SwarmLog;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.run.AgentThreads;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.StoreException;
@@ -227,7 +228,13 @@ public final class EmbeddedAgent implements AutoCloseable {
             Sidecar sidecar = null;
             try {
                 Config config = source.config();
-                sidecar = Sidecar.start(config, source.keyring(config), source, Build.VERSION, List.of(log, events));
+                sidecar = Sidecar.start(
+                        config,
+                        source.keyring(config),
+                        source,
+                        Build.VERSION,
+                        List.of(log, events),
+                        AgentThreads::shared);
             } catch (ConfigException | StoreException | IOException | IllegalArgumentException e) {
                 throw new StartException(e);
             } finally {

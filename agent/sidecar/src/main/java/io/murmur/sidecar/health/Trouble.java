@@ -6,6 +6,8 @@ public enum Trouble {
     STORE(true),
     /** The agent's clock is skewed too far from those of the other members. */
     CLOCK(false),
+    /** The agent repeatedly gets no CPU for a long time. */
+    OVERLOAD(true),
     /** Another agent has the same key pair. One of the two goes silent, and its lifecycle state makes it not ready. */
     IDENTITY(true),
     /** The agent is at or near its memory limits. */

@@ -8,9 +8,6 @@ import java.util.Locale;
 
 /** Raises {@link Trouble#CLOCK} while the agent's clock is skewed too far from those of the other members. */
 record ClockTrouble(Troubles troubles) implements Observer {
-    /** A delayed datagram makes its sender's clock appear behind, never ahead. */
-    private static final String OVERLOAD =
-            ". If they agree, datagrams are delayed that long: check the machines and the network for overload";
 
     @Override
     public void event(Event event) {
@@ -21,8 +18,7 @@ record ClockTrouble(Troubles troubles) implements Observer {
                 troubles.raise(
                         Trouble.CLOCK,
                         "this machine's clock is " + seconds + " " + direction
-                                + " those of the other members: synchronise the clocks with NTP"
-                                + (nanos > 0 ? OVERLOAD : ""));
+                                + " those of the other members: synchronise the clocks with NTP");
             } else if (change == ClockChange.AGREES) {
                 troubles.clear(Trouble.CLOCK, "this machine's clock agrees with those of the other members again");
             }

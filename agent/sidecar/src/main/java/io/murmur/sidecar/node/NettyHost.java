@@ -52,7 +52,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NettyHost implements Host, DatagramPort.Receiver {
     private static final System.Logger LOG = System.getLogger(NettyHost.class.getName());
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final Observer observer;
     private final ContentStore contents;
@@ -65,6 +64,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final DatagramWriter writer = new DatagramWriter();
     private final LoopTimers timers;
     private final Timekeeper time;
+    private final InputLag lag;
     private final DatagramPort port;
     private final WriteQueue writes;
     private final EventLoop loop;
@@ -93,6 +93,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.channel = new SecureChannel(
                 config, new SecureChannel.Keys(keyring, owner, admission), clock, this::transmit, observer);
         this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
+        this.lag = new InputLag(loop);
         this.time = new Timekeeper(clock, timers::wake);
         this.port = DatagramPort.open(
                 transport.sockets(),
@@ -236,6 +237,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (running == null) {
             return;
         }
+        lag.onDatagram();
         guarded(() -> {
             if (channel.receive(from, bytes, offset, length)) {
                 Envelope opened = channel.opened();
@@ -245,22 +247,28 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     }
 
     private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
+        long arrived = clock.getAsLong();
+        long lagNanos = lag.onOverdue(timers.overdueNanos(arrived));
         if (deferred.isBypassedBy(plain, Envelope.STAMP_BYTES, length)) {
-            running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length);
+            input(
+                    lagNanos,
+                    () -> running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length));
         } else if (deferred.isFull()) {
             observer.receiveDropped(length);
         } else {
             byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
-            long arrived = clock.getAsLong();
-            deferred.add(
-                    bytes,
-                    () -> guarded(() -> {
-                        long now = time.now(running);
-                        // exclude the queueing delay, because the agent measures clock skew from this timestamp
-                        long sent = sentMillis > 0 ? sentMillis + (now - arrived) / NANOS_PER_MILLI : sentMillis;
-                        running.receive(now, sender, sent, bytes, 0, length);
-                    }));
+            deferred.add(bytes, () -> {
+                long now = time.now(running);
+                input(lagNanos + now - arrived, () -> running.receive(now, sender, sentMillis, bytes, 0, length));
+            });
         }
+    }
+
+    /** Runs an input that has waited for some time. */
+    private void input(long lagNanos, Runnable input) {
+        lag.nanos(lagNanos);
+        guarded(input);
+        lag.nanos(0);
     }
 
     /** Verifies the seals in a window of deferred datagrams, and resumes the work if it had to wait for that. */
@@ -305,12 +313,13 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         settle();
     }
 
-    private void fire(long token) {
+    private void fire(long token, long lateNanos) {
         Agent running = agent;
         if (running == null) {
             return;
         }
-        Runnable timer = () -> guarded(() -> running.fire(time.now(running), token));
+        var _ = lag.onOverdue(lateNanos);
+        Runnable timer = () -> input(lateNanos, () -> running.fire(time.now(running), token));
         if (Timer.kind(token) == Timer.SUSPICION && !deferred.isEmpty()) {
             deferred.add(timer); // the member's response may already be in the queue
         } else {
@@ -366,6 +375,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         leadershipListeners.remove(listener);
     }
 
+    /** Returns the longest stall of the event loop since the last call. Thread-safe. */
+    long takeStallNanos() {
+        return lag.takePeakNanos();
+    }
+
     /** Returns the agent's time. Thread-safe. */
     long nowNanos() {
         return clock.getAsLong();
@@ -391,6 +405,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     private boolean transmit(InetSocketAddress to, byte[] bytes, int offset, int length) {
         return port.send(to, bytes, offset, length);
+    }
+
+    @Override
+    public long lagNanos() {
+        return lag.nanos();
     }
 
     @Override

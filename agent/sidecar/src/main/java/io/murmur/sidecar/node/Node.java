@@ -239,6 +239,11 @@ public final class Node implements AutoCloseable {
         return host.nowNanos();
     }
 
+    /** Returns the longest time by which the agent was late since the last call. */
+    public long takeStallNanos() {
+        return host.takeStallNanos();
+    }
+
     /** Converts the agent's time to milliseconds since the Unix epoch. */
     public long wallMillis(long nanos) {
         return host.wallMillis(nanos);

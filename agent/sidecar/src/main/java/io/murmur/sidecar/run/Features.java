@@ -42,6 +42,7 @@ import io.murmur.sidecar.merging.MergingRoutes;
 import io.murmur.sidecar.node.MemoryTrouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.node.OverloadTrouble;
 import io.murmur.sidecar.refusal.Refusals;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Catalogue;
@@ -173,6 +174,8 @@ final class Features {
         add(operations.keys());
         add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
         add(Feature.every(1, () -> memory.check(node.view())));
+        OverloadTrouble overload = new OverloadTrouble(node.troubles());
+        add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(node, store, telemetry);

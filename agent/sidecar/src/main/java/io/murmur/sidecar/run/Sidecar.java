@@ -2,6 +2,7 @@ package io.murmur.sidecar.run;
 
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
+import io.murmur.config.Sockets;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.admin.HealthRoutes;
@@ -26,8 +27,6 @@ import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.store.StoreException;
 import io.murmur.sidecar.telemetry.AgentTelemetry;
-import io.murmur.sidecar.transport.EventLoops;
-import io.netty.channel.EventLoopGroup;
 import java.lang.System.Logger;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -35,9 +34,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One deployed agent: its event loop, store, features, HTTP servers and telemetry. */
@@ -52,9 +51,8 @@ public final class Sidecar implements AutoCloseable {
     private final Features.Handles handles;
     private final Servers servers;
     private final Resources resources;
-    /** A platform thread, because each wake-up of a virtual one also wakes its scheduler's threads. */
-    private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("murmur-watch").factory());
+    private final Runnable tick = this::tick;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     private Sidecar(Node node, Features features, Features.Handles handles, Servers servers, Resources resources) {
         this.node = node;
@@ -63,8 +61,7 @@ public final class Sidecar implements AutoCloseable {
         this.servers = servers;
         this.resources = resources;
         features.add(Feature.every(ACCESS_FILES_SECONDS, servers::poll));
-        // Ticks missed during a pause are skipped, because some features count them as time.
-        var _ = ticker.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        resources.threads.addTick(tick);
     }
 
     /**
@@ -90,11 +87,23 @@ public final class Sidecar implements AutoCloseable {
     public static Sidecar start(
             Config config, Keyring keyring, ConfigSource source, String version, List<Observer> observers)
             throws StoreException, UnknownHostException, InterruptedException {
+        return start(config, keyring, source, version, observers, AgentThreads::own);
+    }
+
+    /** Starts an agent on the threads that a function supplies for its kind of sockets. */
+    public static Sidecar start(
+            Config config,
+            Keyring keyring,
+            ConfigSource source,
+            String version,
+            List<Observer> observers,
+            Function<Sockets, AgentThreads> threadsFor)
+            throws StoreException, UnknownHostException, InterruptedException {
         Preflight.check(config);
         Troubles troubles = new Troubles();
         HeapShares heap = heap(config);
         Store store = open(config, heap, troubles);
-        EventLoopGroup loop = EventLoops.of(config.transport().sockets(), 1, "murmur-agent");
+        AgentThreads threads = threadsFor.apply(config.transport().sockets());
         PassportAdmission admission = new PassportAdmission(config.security(), store, troubles, InstantSource.system());
         Features features = new Features(config, heap, troubles, admission);
         List<Observer> all = new ArrayList<>(observers);
@@ -107,19 +116,19 @@ public final class Sidecar implements AutoCloseable {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }
-            node = Node.start(config, keyring, store, loop.next(), all, troubles, admission);
+            node = Node.start(config, keyring, store, threads.loop(), all, troubles, admission);
             Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
             Servers servers = serve(node, features, telemetry);
             if (telemetry != null) {
                 telemetry.start(node);
             }
             sidecar = new Sidecar(
-                    node, features, handles, servers, new Resources(features, node::close, telemetry, loop));
+                    node, features, handles, servers, new Resources(features, node::close, telemetry, threads));
             return sidecar;
         } finally {
             // finally rather than catch: Netty throws BindException without declaring it
             if (sidecar == null) {
-                new Resources(features, node == null ? store::close : node::close, telemetry, loop).close();
+                new Resources(features, node == null ? store::close : node::close, telemetry, threads).close();
             }
         }
     }
@@ -229,14 +238,17 @@ public final class Sidecar implements AutoCloseable {
     /** Stops without notifying the other members. */
     @Override
     public void close() {
-        ticker.shutdownNow();
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        resources.threads.removeTick(tick);
         guarded(servers::close, "the API did not stop cleanly");
         resources.close();
     }
 
     /** What a running or partly started agent must release. The agent is saved even if a feature fails to close. */
     private record Resources(
-            Features features, Runnable agent, @Nullable AgentTelemetry telemetry, EventLoopGroup loop) {
+            Features features, Runnable agent, @Nullable AgentTelemetry telemetry, AgentThreads threads) {
 
         void close() {
             for (Feature feature : features.all().reversed()) {
@@ -248,7 +260,7 @@ public final class Sidecar implements AutoCloseable {
             if (telemetry != null) {
                 guarded(telemetry::close, "telemetry did not stop cleanly");
             }
-            loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+            threads.release();
         }
     }
 

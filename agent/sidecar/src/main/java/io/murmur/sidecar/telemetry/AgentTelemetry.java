@@ -186,6 +186,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         return switch (trouble) {
             case STORE -> AgentTrouble.STORE;
             case CLOCK -> AgentTrouble.CLOCK;
+            case OVERLOAD -> AgentTrouble.OVERLOAD;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY -> AgentTrouble.MEMORY;
             case KEY -> AgentTrouble.KEY;

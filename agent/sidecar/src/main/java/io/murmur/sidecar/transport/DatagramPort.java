@@ -26,7 +26,8 @@ public final class DatagramPort implements AutoCloseable {
     /** The maximum number of datagrams per receive system call. */
     private static final int BATCH = 32;
 
-    private static final int READS_MAX = 256;
+    /** The reads in one turn of the event loop. After fewer datagrams than this, the socket is empty. */
+    public static final int READS_MAX = 256;
     /** The capacity of the send queue, in datagrams. */
     private static final int QUEUE_MAX = 16_384;
 

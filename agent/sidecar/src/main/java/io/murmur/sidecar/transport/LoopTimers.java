@@ -4,7 +4,6 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ public final class LoopTimers {
 
     private final EventLoop loop;
     private final LongSupplier clock;
-    private final LongConsumer fire;
+    private final Target fire;
     private final Runnable afterwards;
     private long[] deadlines = new long[16];
     private long[] tokens = new long[16];
@@ -33,13 +32,20 @@ public final class LoopTimers {
     private @Nullable Future<?> armed;
     private boolean stopped;
 
+    /** Handles the timers. */
+    @FunctionalInterface
+    public interface Target {
+        /** Handles a timer that was due {@code lateNanos} ago. */
+        void fire(long token, long lateNanos);
+    }
+
     /**
      * Creates an empty heap.
      *
-     * @param fire called with the token of each timer that is due
+     * @param fire called for each timer that is due
      * @param afterwards called once after each batch of such calls, and at least every 1.5 s
      */
-    public LoopTimers(EventLoop loop, LongSupplier clock, LongConsumer fire, Runnable afterwards) {
+    public LoopTimers(EventLoop loop, LongSupplier clock, Target fire, Runnable afterwards) {
         this.loop = loop;
         this.clock = clock;
         this.fire = fire;
@@ -51,6 +57,11 @@ public final class LoopTimers {
         long deadline = clock.getAsLong() + delayNanos;
         push(deadline, token);
         arm();
+    }
+
+    /** Returns how long the earliest timer has been due, or 0. */
+    public long overdueNanos(long nowNanos) {
+        return size == 0 ? 0 : Math.max(0, nowNanos - deadlines[0]);
     }
 
     /** Cancels all timers, and ignores new ones. */
@@ -95,9 +106,11 @@ public final class LoopTimers {
         armed = null;
         // timers added by the callbacks must not each rearm the event loop timer
         armedNanos = Long.MIN_VALUE;
-        long until = clock.getAsLong() + SLACK_NANOS;
+        long now = clock.getAsLong();
+        long until = now + SLACK_NANOS;
         while (size > 0 && deadlines[0] <= until) {
-            fire.accept(pop());
+            long lateNanos = Math.max(0, now - deadlines[0]);
+            fire.fire(pop(), lateNanos);
         }
         armedNanos = Long.MAX_VALUE;
         arm();

@@ -2,6 +2,7 @@
 export const REMEDIES = {
   store: ['The disk is probably full or read-only. Free some space, and the agent will persist everything.', ['health']],
   clock: ['Correct the system clock, and keep it synchronised with a time server.', ['health']],
+  overload: ['Give the agent more CPU, or look for swapping, throttling and long garbage collections.', ['health']],
   identity: ['A data directory was copied. Stop one of the two agents, or start it once with --new-identity.', ['health']],
   memory: ['Delete unneeded entries, or give all agents more memory (-Xmx in MURMUR_JAVA_OPTS).', ['list']],
   key: ['If the sender is one of your agents, give both the same security.keys and swarm.id.', ['doctor']],
