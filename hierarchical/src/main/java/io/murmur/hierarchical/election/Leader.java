@@ -277,11 +277,16 @@ final class Leader implements Role {
         return stamp.term() == term ? stamp.number() : 0;
     }
 
-    private void renew(HeartbeatRound round) {
-        if (!lease.covers(round)
+    /** An acknowledgement also counts for the earlier rounds, whose own may have been lost. */
+    private void renew(HeartbeatRound acknowledged) {
+        HeartbeatRound round = acknowledged;
+        while (round != null
+                && !lease.covers(round)
                 && followers.countResponsive(round.sentNanos)
-                        >= context.configuration().quorum()
-                && lease.renew(round)) {
+                        < context.configuration().quorum()) {
+            round = rounds.find(round.count - 1);
+        }
+        if (round != null && !lease.covers(round) && lease.renew(round)) {
             context.host.observe(new ElectionEvent.LeaseAcquired(term));
         }
     }
