@@ -82,6 +82,15 @@ public record HostPort(String host, int port) {
         return LINK_LOCAL.matcher(host).matches();
     }
 
+    /** Returns whether the host is an IP address, which needs no lookup. */
+    public boolean isLiteral() {
+        try {
+            return InetAddress.ofLiteral(host) != null;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /** Resolves the host with the system resolver. */
     public InetSocketAddress resolve() throws UnknownHostException {
         return new InetSocketAddress(InetAddress.getByName(host), port);

@@ -37,6 +37,9 @@ final class BackgroundTasks implements Observer {
     /** The last published view. Confined to the event loop. */
     private @Nullable View seen;
 
+    /** Resolves the seeds, and checks the route to them. Null before the start, and once it runs periodically. */
+    private volatile @Nullable Runnable resolution;
+
     BackgroundTasks(Store store) {
         this.store = store;
     }
@@ -59,13 +62,25 @@ final class BackgroundTasks implements Observer {
             every(saver, Math.min(REWRITE_CHECK_NANOS_MAX, settings.eraseAfter().nanos() / 16), this::saveSoon);
         }
         every(saver, SWEEP_NANOS, node::sweep);
-        every(resolver, config.membership().healInterval().nanos(), () -> {
+        resolution = () -> {
             if (seeds.configured()) {
                 SeedList now = seeds.resolve();
                 node.seeds(now);
                 advertised.check(now.addresses(), Links::route, node.troubles());
             }
-        });
+        };
+        if (advertised.chosen() || seeds.hasNames()) {
+            resolvePeriodically(config);
+        }
+    }
+
+    /** Starts the periodic resolution, which an agent with fixed addresses does not need. Thread-safe. */
+    synchronized void resolvePeriodically(Config config) {
+        Runnable task = resolution;
+        if (task != null && !resolver.isShutdown()) {
+            every(resolver, config.membership().healInterval().nanos(), task);
+            resolution = null;
+        }
     }
 
     /** Saves the agent's state within {@code store.interval}. Thread-safe. */

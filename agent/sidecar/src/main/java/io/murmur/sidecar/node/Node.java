@@ -207,6 +207,9 @@ public final class Node implements AutoCloseable {
         config = next;
         seeds.configure(next.agent().join());
         tasks.onResolver(() -> seeds(seeds.resolve()));
+        if (seeds.hasNames()) {
+            tasks.resolvePeriodically(next);
+        }
         CompletableFuture<Void> applied = new CompletableFuture<>();
         onLoop(
                 () -> {

@@ -53,6 +53,11 @@ final class Seeds implements Observer {
         return !configured.isEmpty();
     }
 
+    /** Returns whether any seed is a name, whose addresses may change. */
+    boolean hasNames() {
+        return configured.stream().anyMatch(seed -> !seed.isLiteral());
+    }
+
     /** Resolves the configured names. May block. */
     SeedList resolve() {
         Set<Address> found = new LinkedHashSet<>();

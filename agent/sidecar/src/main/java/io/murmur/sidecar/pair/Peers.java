@@ -145,10 +145,13 @@ final class Peers {
         seeds = next;
     }
 
-    /** Records an authenticated datagram and its envelope version. */
-    void onReceived(Address from, int version) {
+    /**
+     * Records an authenticated datagram and its envelope version. Returns whether the peer sends version 1 alone, and
+     * not as a copy of version 2.
+     */
+    boolean onReceived(Address from, int version) {
         if (versionTwoOnly) {
-            return;
+            return false;
         }
         Peer peer = peers.get(from);
         peer.unanswered = 0;
@@ -158,6 +161,7 @@ final class Peers {
             peer.usedVersionTwo = true;
             peer.versionOneStreak = 0;
         }
+        return peer.versionOneStreak > 1;
     }
 
     /**

@@ -176,7 +176,9 @@ public final class SecureChannel {
         } else {
             table.suspend(from); // the peer no longer requires a pair key, and may not support one
         }
-        peers.onReceived(from, version);
+        if (peers.onReceived(from, version)) {
+            envelope.onVersionOneInUse();
+        }
         peers.at(from).recordKey(envelope.keyId());
         return OpenResult.OPENED;
     }

@@ -259,10 +259,14 @@ public final class Envelope {
         return versionOneAgeSeconds(wallMillis.getAsLong()) != NEVER_SECONDS;
     }
 
+    /** Records that a peer needs version 1. */
+    public void onVersionOneInUse() {
+        versionOneSeenMillis = wallMillis.getAsLong();
+    }
+
     private void readStamp(long nowMillis) {
         if (version == 1) {
             sentMillis = NO_TIMESTAMP;
-            versionOneSeenMillis = nowMillis;
             return;
         }
         long stamp = (long) Gcm.LONGS.get(plain, 0);

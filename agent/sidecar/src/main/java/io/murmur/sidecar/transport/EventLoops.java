@@ -56,10 +56,9 @@ public final class EventLoops {
     /** Creates an event loop group of daemon threads. */
     public static EventLoopGroup of(Sockets sockets, int threads, String name) {
         DefaultThreadFactory factory = new DefaultThreadFactory(name, true);
-        return new Loops(
-                threads,
-                factory,
-                resolved(sockets) == Sockets.EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        return resolved(sockets) == Sockets.EPOLL
+                ? new Loops(threads, factory, EpollIoHandler.newFactory(), 0)
+                : new Loops(threads, factory, NioIoHandler.newFactory(), Loops.ROUNDING_NANOS);
     }
 
     /**
@@ -73,17 +72,22 @@ public final class EventLoops {
         /** How long a loop without timers waits for I/O. Netty would wake it once a second. */
         private static final long IDLE_NANOS = 10_000_000_000L;
 
-        Loops(int threads, ThreadFactory factory, IoHandlerFactory sockets) {
-            super(threads, factory, sockets);
+        /** The NIO selector waits for whole milliseconds. Netty rounds to the nearest, and spins for the remainder. */
+        private static final long ROUNDING_NANOS = 500_000L;
+
+        Loops(int threads, ThreadFactory factory, IoHandlerFactory sockets, long roundingNanos) {
+            super(threads, factory, sockets, roundingNanos);
         }
 
         @Override
-        protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... none) {
+        protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... arguments) {
+            long roundingNanos = (Long) arguments[0];
             return new SingleThreadIoEventLoop(
                     this, executor, sockets, TASKS_MAX, RejectedExecutionHandlers.reject(), TASKS_MILLIS) {
                 @Override
                 protected long delayNanos(long nowNanos) {
-                    return nextScheduledTaskDeadlineNanos() == -1 ? IDLE_NANOS : super.delayNanos(nowNanos);
+                    long nanos = nextScheduledTaskDeadlineNanos() == -1 ? IDLE_NANOS : super.delayNanos(nowNanos);
+                    return nanos > 0 ? nanos + roundingNanos : 0;
                 }
             };
         }

@@ -16,6 +16,11 @@ public final class LoopTimers {
     /** Timers due within this time of each other share one event loop timer. */
     private static final long SLACK_NANOS = 20_000;
 
+    /** Long timers fire at multiples of this, so that the agents of a shared event loop wake it together. */
+    private static final long GRID_NANOS = 16_000_000L;
+
+    private static final long LONG_NANOS = 16 * GRID_NANOS;
+
     private static final long NEVER = Long.MAX_VALUE - 2 * SLACK_NANOS;
 
     /** The longest wait, since the event loop's clock misses a suspend. Probes normally wake the loop sooner. */
@@ -55,7 +60,7 @@ public final class LoopTimers {
     /** Fires the token after {@code delayNanos}, which must not be negative. */
     public void add(long delayNanos, long token) {
         long deadline = clock.getAsLong() + delayNanos;
-        push(deadline, token);
+        push(delayNanos < LONG_NANOS ? deadline : Math.ceilDiv(deadline, GRID_NANOS) * GRID_NANOS, token);
         arm();
     }
 

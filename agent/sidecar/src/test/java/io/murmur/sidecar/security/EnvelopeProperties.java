@@ -165,7 +165,7 @@ class EnvelopeProperties {
         Envelope third = envelope("swarm", KEY);
         assertEquals(OpenResult.OPENED, open(other, seal(2, receiver, new byte[9])));
         assertFalse(other.isVersionOneInUse());
-        assertEquals(OpenResult.OPENED, open(receiver, seal(1, envelope("swarm", KEY), new byte[9])));
+        receiver.onVersionOneInUse();
         assertEquals(OpenResult.OPENED, open(other, seal(2, receiver, new byte[9])));
         assertEquals(OpenResult.OPENED, open(third, seal(2, other, new byte[9])));
         assertTrue(third.isVersionOneInUse());
