@@ -8,6 +8,7 @@ import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -30,7 +31,7 @@ final class MembershipChecks {
                 dead.stream().filter(index -> !swarm.running(index)).toList();
         return allRosters(
                 tree
-                        ? roster -> noMember(roster, (index, status) -> !swarm.running(index) && status.live())
+                        ? roster -> noMember(roster, Status::live, index -> !swarm.running(index))
                         : roster -> stillDead.stream().noneMatch(index -> believesLive(roster, index)));
     }
 
@@ -39,8 +40,8 @@ final class MembershipChecks {
         if (tree) { // an agent that moved to another group is LEFT in its former one
             return allRosters(roster -> noMember(
                     roster,
-                    (index, status) ->
-                            UpdateTracker.judged(swarm, index) && status != Status.ALIVE && status != Status.LEFT));
+                    status -> status != Status.ALIVE && status != Status.LEFT,
+                    index -> UpdateTracker.judged(swarm, index)));
         }
         List<Integer> live = new ArrayList<>();
         for (int index = 0; index < swarm.capacity(); index++) {
@@ -51,19 +52,12 @@ final class MembershipChecks {
         return allRosters(roster -> live.stream().allMatch(index -> believesAlive(roster, index)));
     }
 
-    /** A predicate on an agent's index and its status in a roster. */
-    @FunctionalInterface
-    private interface MemberPredicate {
-        boolean test(int index, Status status);
-    }
-
-    private boolean noMember(Roster roster, MemberPredicate predicate) {
-        boolean[] found = new boolean[1];
-        roster.forEach(member -> {
-            int index = view.indexOf(member);
-            found[0] |= index >= 0 && predicate.test(index, member.status());
+    /** Tests the status first, because looking at a member's agent is a cache miss. */
+    private boolean noMember(Roster roster, Predicate<Status> status, IntPredicate agent) {
+        return !roster.any(member -> {
+            int index = status.test(member.status()) ? view.indexOf(member) : -1;
+            return index >= 0 && agent.test(index);
         });
-        return !found[0];
     }
 
     @SuppressWarnings("ReferenceEquality") // many agents share one roster, which needs only one check

@@ -294,7 +294,8 @@ public final class Simulation {
             load.onRound();
             check();
             observer.onRound(swarm);
-            progress.passed(tracker.live() > 0 ? tracker.live() : injector.running(), tracker.holders());
+            long live = tracker.settled() ? injector.running() : tracker.live();
+            progress.passed(live, Math.min(live, tracker.holders()));
             settled = swarm.rounds() > scenario.quiescentFrom()
                     && (operations == null || operations.isOver())
                     && checks.settled()

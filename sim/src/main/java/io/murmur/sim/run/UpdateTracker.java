@@ -147,7 +147,7 @@ final class UpdateTracker {
 
     /** Updates the holder counts after a round. */
     void poll(Swarm swarm) {
-        if (all.isEmpty()) {
+        if (open.isEmpty()) {
             return;
         }
         List<Cohort> cohorts = counted ? List.of() : cohorts(swarm);
@@ -273,7 +273,7 @@ final class UpdateTracker {
 
     /** Returns how many live agents had the most recently polled update. */
     long holders() {
-        return Math.min(holders, live); // holders may have stopped since
+        return holders;
     }
 
     long live() {

@@ -53,6 +53,7 @@ public final class ScenarioReader {
             "tree-million-churn",
             "tree-third-crashes",
             "tree-lossy-minute",
+            "tree-overload",
             "tree-lossy-5",
             "tree-leaders-crash",
             "tree-leaders-crash-30",

@@ -95,6 +95,27 @@ class MachinesScenarioTest {
         assertTrue(third.lagMeanMillis() > 100, third::toString);
     }
 
+    /** The pause lasts from second 5 to second 8. */
+    @Test
+    void anOverloadEndsWithItsCause() {
+        Result result = Simulation.run(ScenarioReader.read("tree-overload"), OPTIONS, Progress.NONE);
+        List<LoadSample> load = result.load();
+        double idle = datagrams(load.subList(2, 5));
+
+        assertEquals(List.of(), result.violations());
+        assertTrue(load.get(8).busy() > 0.9, "the pause overloads the machine");
+        assertTrue(datagrams(load.subList(5, 15)) < 4 * idle, load::toString);
+        assertTrue(datagrams(load.subList(22, 27)) < 1.5 * idle, load::toString);
+        assertEquals(0, load.get(27).leaderless());
+    }
+
+    private static double datagrams(List<LoadSample> seconds) {
+        return seconds.stream()
+                .mapToDouble(LoadSample::datagramsPerAgent)
+                .average()
+                .orElseThrow();
+    }
+
     @Test
     void tooMuchTrafficIsReported() {
         Result result = run("machines: {agents: 10}\nexpectations: {datagramsPerSecondMax: 1}");

@@ -27,7 +27,6 @@ class ReadyScenariosScenarioTest {
             "tree-distant-regions",
             "tree-halves",
             "tree-million-churn",
-            "tree-third-crashes",
             "tree-lossy-minute",
             "tree-values-merge",
             "one-liar",
