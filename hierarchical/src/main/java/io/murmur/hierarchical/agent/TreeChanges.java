@@ -86,7 +86,7 @@ final class TreeChanges {
             case TreeMessage.CountRedirect pointer -> counting().receive(pointer, from);
             case TreeMessage.AddressList addresses -> onAddressList(addresses, from);
             case TreeMessage.OrderSignature _ -> {} // read with its order
-            case TreeMessage.GroupRequest request -> GroupPolls.respond(groups, request, reply);
+            case TreeMessage.GroupRequest request -> GroupPolls.respond(groups, reports.reach(), request, reply);
             case TreeMessage.GroupResponse response -> onGroupResponse(response, from, reply);
             default -> throw new IllegalArgumentException("not a message about changes: " + message);
         }
@@ -96,6 +96,9 @@ final class TreeChanges {
     private void onGroupResponse(TreeMessage.GroupResponse response, long from, Reply reply) {
         reply.flush();
         groups.heardFrom(from, response.group());
+        if (groups.losses() != null) {
+            groups.absences().onResponse(response, from, reply.to());
+        }
         for (GroupPolls.Claim claim : groups.onResponse(response, from)) {
             switch (claim.message()) {
                 case TreeMessage.Report report -> reports.record(report, claim.claimant());

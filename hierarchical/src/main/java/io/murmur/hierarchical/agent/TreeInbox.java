@@ -88,10 +88,16 @@ record TreeInbox(
             onJoinRequest(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
             return true;
         }
-        return hidesGroupFrom(datagram)
+        boolean foreign = datagram.group() != local.group();
+        boolean handled = hidesGroupFrom(datagram)
                 || yieldsTo(datagram.group())
-                || (datagram.group() != local.group()
+                || (foreign
                         && treeProtocol.moves().finder().referIfFull(join.self().zone(), reply));
+        if (!handled && foreign && datagram.group() != 0) {
+            reply.add(
+                    new Message.Known(local.self())); // the sender may be trying a dead member that this agent replaces
+        }
+        return handled;
     }
 
     /**

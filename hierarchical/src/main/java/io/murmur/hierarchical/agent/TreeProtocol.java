@@ -148,6 +148,7 @@ final class TreeProtocol {
                 || (changes != null && changes.moves().joinIfOrphaned(datagram))) {
             return;
         }
+        GroupMoves.dismissReplaced(local, datagram, reply.to());
         Member sender = local.roster().find(datagram.sender());
         if (!hasExtension && sender != null && sender.status() != Status.LEFT) {
             reply.add(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));

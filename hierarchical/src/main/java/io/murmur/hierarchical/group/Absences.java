@@ -4,7 +4,9 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.tree.MissingGroup;
+import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Address;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ public final class Absences {
     private final LocalGroups groups;
     private final FormationSettings settings;
     private @Nullable LostGroups losses;
-    private @Nullable Witness witness;
+    private @Nullable LossResolver resolver;
     private boolean flatAgents;
 
     Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
@@ -51,11 +53,11 @@ public final class Absences {
         return losses;
     }
 
-    private Witness witness() {
-        if (witness == null) {
-            witness = new Witness(local, groups);
+    LossResolver resolver() {
+        if (resolver == null) {
+            resolver = new LossResolver(local, groups);
         }
-        return witness;
+        return resolver;
     }
 
     /** Returns the lost groups, with those that only a directory lists because its leader is of release 0.2. */
@@ -92,35 +94,16 @@ public final class Absences {
         return losses != null && losses.wasFoundSince(local.nowNanos() - settings.transitNanos());
     }
 
-    /** Records that a group or unit of this agent has ended, and leaves nothing to account for. */
+    /** Records that a group or unit of this agent is split, merged or dropped, and so will never report again. */
     public void dissolved(long group) {
-        witness().dissolved(group);
+        resolver().dissolved(group);
     }
 
-    /**
-     * Records that a group or unit of this agent is about to be split or merged. A unit's groups are remembered, because
-     * some may never reach the unit that succeeds it.
-     */
-    public void reshaped(int level, long group) {
-        Directory directory = level == 0 ? null : groups.tree().directory(level);
-        if (directory != null && directory.unit() == group) {
-            witness().leftUnit(directory, true);
-        } else {
-            dissolved(group);
-        }
-    }
-
-    /** Records that this agent is about to leave its groups from a level upwards, which have no reachable leader. */
-    public void depart(int level) {
+    /** Records that this agent is about to leave its group, which has no reachable leader. */
+    public void depart() {
         LocalGroup own = groups.at(0);
-        if (level == 0 && own != null) {
-            witness().leftGroup(own.group(), own.election().configuration());
-        }
-        for (int at = Math.max(1, level); at <= groups.tree().top(); at++) {
-            Directory directory = directoryOfChain(at);
-            if (directory != null && directory.size() > 0) { // empty if this agent never reached the unit
-                witness().leftUnit(directory, false);
-            }
+        if (own != null) {
+            resolver().remember(own);
         }
     }
 
@@ -140,6 +123,7 @@ public final class Absences {
         for (int at = level; at < chain.size(); at++) {
             Directory directory = at == 0 ? null : directoryOfChain(at);
             if (directory == null || directory.size() == 0) {
+                resolver().remember(chain.get(at));
                 markSeparated(chain.get(at), sinceMillis);
                 continue;
             }
@@ -166,7 +150,7 @@ public final class Absences {
     }
 
     /**
-     * Resolves the lost groups that this agent is in, or was in when they ended.
+     * Resolves the lost groups that this agent is in, or whose agents it finds in the tree.
      *
      * @param reach the highest level with a reachable leader
      */
@@ -179,15 +163,17 @@ public final class Absences {
         if (reach < groups.tree().top()) {
             return; // the chain may be stale
         }
-        long slackMillis = (settings.vanishedNanos() + settings.orphanNanos()) / NANOS_PER_MILLI;
-        if (witness != null && known.count() > 0) {
-            for (long group : witness.groups()) {
-                Loss loss = known.find(group);
-                if (loss != null && loss.isLost() && witness.resolve(loss, known, slackMillis)) {
-                    groups.markMissing(loss.group());
-                }
-            }
+        if (resolver != null) {
+            resolver.tick(known);
         }
         groups.tree().chain().forEach(group -> known.markFound(group.group()));
+    }
+
+    /** Handles a response, which may show that an agent of a lost group is in this tree. */
+    public void onResponse(TreeMessage.GroupResponse response, long from, Address address) {
+        Descriptor top = groups.tree().unit(groups.tree().top());
+        if (resolver != null && top != null && top.group() == response.group()) {
+            resolver.onResponse(from, address, response.leader() != 0);
+        }
     }
 }

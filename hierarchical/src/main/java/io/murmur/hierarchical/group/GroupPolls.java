@@ -73,13 +73,17 @@ public final class GroupPolls {
         this.intervalNanos = intervalNanos;
     }
 
-    /** Responds if the group is in this agent's chain. */
-    public static void respond(LocalGroups groups, TreeMessage.GroupRequest request, Reply reply) {
+    /**
+     * Responds if the group is in this agent's chain.
+     *
+     * @param reach the highest level with a reachable leader; this agent names no leader of a unit above it
+     */
+    public static void respond(LocalGroups groups, int reach, TreeMessage.GroupRequest request, Reply reply) {
         for (Descriptor unit : groups.tree().chain()) {
             if (unit.group() == request.group()) {
                 LocalGroup membership = groups.of(unit.group());
                 Contact first = unit.node(0);
-                long named = first == null ? 0 : first.id();
+                long named = first == null || unit.level() > Math.max(0, reach) ? 0 : first.id();
                 long leader = membership != null && membership.isLed()
                         ? membership.election().leader()
                         : named;

@@ -71,6 +71,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     public void tree(KnownTree next) {
         if (next != tree) {
             rememberUnits(next);
+            LossResolver.onChange((LocalGroups) this, tree, next);
             tree = interner.intern(next);
         }
     }

@@ -100,18 +100,20 @@ public final class GroupFinder {
     }
 
     /**
-     * Restarts a search that has found no group. If there was no referral to follow, sends a join request to a random
-     * contact.
+     * Ends a search that has found no group, with a join request to the best offer so far. If there was no referral to
+     * follow, sends it to a random contact.
      */
     void tick() {
         boolean started = !sought.isEmpty() || !former.isEmpty();
         if (started && local.group() == 0 && local.lifecycle() == Lifecycle.JOINING) {
-            boolean idle = hops == 0;
+            if (hops == 0) {
+                joinAny(contacts());
+            } else if (nearest != null) {
+                // on a slow network no search would complete between two ticks
+                local.send(nearest.address(), new Message.Join(local.self()));
+            }
             hops = 0;
             nearest = null;
-            if (idle) {
-                joinAny(contacts());
-            }
         }
     }
 

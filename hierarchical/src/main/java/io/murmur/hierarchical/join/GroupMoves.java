@@ -21,6 +21,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
@@ -217,7 +218,7 @@ public final class GroupMoves {
         LocalGroup membership = groups.at(0);
         local.observe(new TreeEvent.Abandoned(0, local.group()));
         groups.absences().separate(0, membership == null ? 0 : membership.leaderlessNanos());
-        groups.absences().depart(0);
+        groups.absences().depart();
     }
 
     /**
@@ -255,7 +256,7 @@ public final class GroupMoves {
             return false;
         }
         orphaned = false;
-        groups.absences().depart(0);
+        groups.absences().depart();
         finder().remember(sampleContacts());
         announceDeparture();
         groups.leave();
@@ -297,6 +298,26 @@ public final class GroupMoves {
         DatagramWriter datagram = local.open(to);
         datagram.update(local.self().with(Status.LEFT), local.id());
         local.send(to, datagram);
+    }
+
+    /** Marks a dead member as left if an agent of another group responds at its address, with its name. */
+    public static void dismissReplaced(AgentContext local, DatagramReader datagram, Address from) {
+        if (local.roster().dead() == 0 || !datagram.contains(DatagramLayout.KNOWN)) {
+            return;
+        }
+        for (Message message : datagram.messages()) {
+            if (message instanceof Message.Known(Member sender) && sender.id() == datagram.sender()) {
+                local.roster().forEach(member -> {
+                    if (member.status() == Status.DEAD
+                            && member.id() != sender.id()
+                            && member.address().equals(from)
+                            && member.name().equals(sender.name())) {
+                        local.claim(member.with(Status.LEFT));
+                    }
+                });
+                return;
+            }
+        }
     }
 
     /** Responds that this agent is not a member of a group. */

@@ -8,7 +8,9 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Message;
+import java.util.List;
 
 /**
  * Gets an agent that starts without an initial tree into its first group, in one of three ways.
@@ -23,8 +25,10 @@ import io.murmur.protocol.wire.Message;
  * </ul>
  */
 public final class Startup {
-    /** The number of report intervals for which an agent searches before it founds a group. */
+    /** The number of report intervals for which an agent asks all its seeds before it founds a group. */
     private static final int SEARCH_REPORTS = 2;
+    /** The maximum number of seeds that it asks in one interval. */
+    private static final int SEEDS_MAX = 16;
 
     private final AgentContext local;
     private final HierarchySettings settings;
@@ -41,6 +45,8 @@ public final class Startup {
     private long yieldedNanos = Long.MIN_VALUE / 2;
     /** Whether other agents use this one as a seed. */
     private boolean contacted;
+    /** The intervals in which it has asked all seeds since. Counted in ticks, because a stalled agent asks nobody. */
+    private int asked;
 
     public Startup(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
         this.local = local;
@@ -62,7 +68,7 @@ public final class Startup {
 
     private void search() {
         searches = true;
-        sinceNanos = local.nowNanos();
+        restartWait();
         if (local.lifecycle() == Lifecycle.READY) { // no seeds to wait for
             found();
         }
@@ -87,7 +93,12 @@ public final class Startup {
 
     /** Resets the bootstrap delay, because a swarm already exists. */
     public void onReferral() {
+        restartWait();
+    }
+
+    private void restartWait() {
         sinceNanos = local.nowNanos();
+        asked = 0;
     }
 
     /**
@@ -98,7 +109,7 @@ public final class Startup {
     public void onFlatSwarm(boolean mayFound) {
         contacted = mayFound;
         if (!mayFound) {
-            sinceNanos = local.nowNanos();
+            restartWait();
         }
     }
 
@@ -140,14 +151,29 @@ public final class Startup {
     }
 
     private void foundIfDue() {
-        long beforeNanos =
-                local.nowNanos() - SEARCH_REPORTS * settings.formation().reportNanos();
-        boolean timedOut = !moves.seedRequired()
-                && local.nowNanos() - sinceNanos >= settings.formation().orphanNanos();
-        boolean eligible = (contacted || timedOut) && local.lifecycle() == Lifecycle.JOINING;
-        if (eligible && sinceNanos <= beforeNanos && yieldedNanos <= beforeNanos) {
+        long timeoutNanos = settings.formation().orphanNanos();
+        boolean timedOut = !moves.seedRequired() && local.nowNanos() - sinceNanos >= timeoutNanos;
+        if (!(contacted || timedOut) || local.lifecycle() != Lifecycle.JOINING) {
+            return;
+        }
+        boolean yields = local.nowNanos() - yieldedNanos < timeoutNanos;
+        if (!yields && (asked >= SEARCH_REPORTS || (timedOut && !contacted))) {
             found();
             local.enter(Lifecycle.READY);
+        } else {
+            askSeeds();
+        }
+    }
+
+    /** Seeds that start together so learn of each other, which the join retries leave to chance. */
+    private void askSeeds() {
+        asked++;
+        List<Address> seeds = moves.seeds().stream()
+                .filter(seed -> !seed.equals(local.self().address()))
+                .toList();
+        int first = seeds.size() > SEEDS_MAX ? local.random().nextInt(seeds.size()) : 0;
+        for (int i = 0; i < Math.min(seeds.size(), SEEDS_MAX); i++) {
+            moves.finder().seek(seeds.get((first + i) % seeds.size()));
         }
     }
 }

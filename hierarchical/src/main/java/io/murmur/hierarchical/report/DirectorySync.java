@@ -115,25 +115,11 @@ public final class DirectorySync {
             TreeMessage later = new TreeMessage.Above(above.height(), above.reach(), above.whole(), known);
             reply.add(TreeCodec.wrap(later));
         }
-        follow(tree.top() > above.height() ? tree.upTo(above.height()) : tree);
+        groups.tree(tree.top() > above.height() ? tree.upTo(above.height()) : tree);
         if (membership != null) {
             groups.updateMembers(membership); // the unit may have new members
         }
         return true;
-    }
-
-    /** Adopts the leader's chain. If it left a unit without knowing its groups, this agent must account for them. */
-    private void follow(KnownTree next) {
-        KnownTree tree = groups.tree();
-        for (int level = 1; level <= tree.top(); level++) {
-            Descriptor unit = next.unit(level);
-            boolean left =
-                    unit == null || unit.group() != tree.chain().get(level).group();
-            if (left && tree.leaderLacksDirectory(level)) {
-                groups.absences().depart(level);
-            }
-        }
-        groups.tree(next);
     }
 
     /** Responds to a request for descriptors. */

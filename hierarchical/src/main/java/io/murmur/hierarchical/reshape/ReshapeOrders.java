@@ -105,7 +105,7 @@ public final class ReshapeOrders {
         long founded = order.half().group();
         Contact first = order.half().first();
         Directory directory = groups.tree().directory(level);
-        groups.absences().reshaped(level, order.group());
+        groups.absences().dissolved(order.group());
         groups.tree(groups.tree()
                 .with(new Descriptor(founded, level, 0, 0, order.half().nodes())));
         if (level > 0 && directory != null) {
@@ -172,7 +172,7 @@ public final class ReshapeOrders {
         Descriptor into = order.into();
         int level = into.level();
         Directory before = groups.tree().directory(level);
-        groups.absences().reshaped(level, order.group());
+        groups.absences().dissolved(order.group());
         if (level == 0) {
             moves.seek(into.nodes());
             return;

@@ -190,7 +190,7 @@ public final class TreeMerge {
         Descriptor unit = groups.tree().unit(level);
         if (unit != null) {
             local.observe(new TreeEvent.Abandoned(level, unit.group()));
-            groups.absences().depart(level);
+
             groups.dropFrom(level);
         }
     }
@@ -284,8 +284,20 @@ public final class TreeMerge {
                     0,
                     1,
                     List.of(groups.self())));
-        } else if (discovery.response() && !theirs.nodes().isEmpty()) {
-            addLostNode(theirs.nodes().getFirst(), true); // the other leader must act
+            contactNext(theirs);
+        } else if (discovery.response()) {
+            contactNext(theirs);
+        }
+    }
+
+    /** Makes the other tree's leader the next discovery target, because it must act. */
+    private void contactNext(Descriptor theirs) {
+        Contact leader = theirs.node(0);
+        if (leader != null) {
+            if (!lostNodes.isEmpty()) {
+                lostNodes.remove(leader.address());
+            }
+            addLostNode(leader, true);
         }
     }
 

@@ -16,6 +16,7 @@ import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Topology;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +37,23 @@ final class SmallTree implements AutoCloseable {
     private Runnable afterRound = () -> {};
 
     SmallTree(long seed, int capacity, int groupMax, int groupMin, EventSink events) {
-        TimingKind timing = TimingKind.LOCKSTEP;
+        this(seed, capacity, groupMax, groupMin, TimingKind.LOCKSTEP, Boolean.getBoolean("campaign.pairKeys"), events);
+    }
+
+    private SmallTree(
+            long seed,
+            int capacity,
+            int groupMax,
+            int groupMin,
+            TimingKind timing,
+            boolean pairKeys,
+            EventSink events) {
         Scenario scenario = Scenario.update(capacity, 0, timing, 0).withTopology(Topology.HIERARCHICAL);
         HierarchySettings lan = Objects.requireNonNull(scenario.hierarchy());
         HierarchySettings small = lan.with(lan.formation().withGroups(groupMax, groupMin));
         NetworkConditions network = scenario.network().conditions(seed);
         Plan plan = new Plan(0, capacity, scenario.settings(), small, timing, seed, 1, capacity, network);
-        swarm = new Swarm(
-                plan.withPairs(Boolean.getBoolean("campaign.pairKeys") ? capacity : 0), (first, count) -> events);
+        swarm = new Swarm(plan.withPairs(pairKeys ? capacity : 0), (first, count) -> events);
     }
 
     private SmallTree(Plan plan) {
@@ -72,6 +82,20 @@ final class SmallTree implements AutoCloseable {
                 null));
     }
 
+    /** Returns a settled tree with network latencies, which has grown from its first agent. */
+    static SmallTree grown(long seed, int agents, int spare, int groupMax, boolean pairKeys, EventSink events) {
+        SmallTree tree = new SmallTree(
+                seed, agents + spare, groupMax, Math.max(2, groupMax / 4), TimingKind.NETWORK, pairKeys, events);
+        while (tree.started < agents) {
+            tree.start(Math.min(agents - tree.started, 1 + Math.min(groupMax, tree.started) / 16));
+            tree.advance();
+        }
+        tree.refreshSeeds();
+        tree.run(10);
+        assertTrue(tree.await(60, tree::isHealthy), tree::describe);
+        return tree;
+    }
+
     /** Returns a settled tree of exactly this many groups of at most four agents. */
     static SmallTree ofGroups(long seed, int groups) {
         SmallTree tree = new SmallTree(seed, 5 * groups, 4, 2, EventSink.none());
@@ -91,16 +115,27 @@ final class SmallTree implements AutoCloseable {
     /** Starts new agents, one in each round. */
     void grow(int agents) {
         for (int i = 0; i < agents && started < swarm.capacity(); i++) {
+            start(1);
+            advance();
+        }
+    }
+
+    /** Starts new agents at once. */
+    void start(int agents) {
+        for (int i = 0; i < agents; i++) {
             swarm.start(started, seeds(started));
             started++;
-            advance();
         }
     }
 
     /** Restarts a stopped agent with its disk. */
     void restart(int index) {
+        restart(index, true);
+    }
+
+    void restart(int index, boolean withDisk) {
         leaving.clear(index);
-        swarm.start(index, seeds(index), true);
+        swarm.start(index, seeds(index), withDisk);
     }
 
     /** Returns the oldest and the newest ready agents, as a name that resolves to a few of them would. */
@@ -211,6 +246,26 @@ final class SmallTree implements AutoCloseable {
                         .allMatch(view -> !view.cutOff()
                                 && view.leader().leader() == top.leader().leader()
                                 && view.leader().term().equals(top.leader().term()));
+    }
+
+    /** Returns whether the tree is one, lacks nothing, and lists no running agent as dead. */
+    boolean isHealthy() {
+        return isOne()
+                && allKnowAsLost(Set.of())
+                && view(acting().getFirst()).memberships().getLast().summary().missing() == 0
+                && falselyDead() == 0;
+    }
+
+    /** Returns how many running agents some agent lists as dead. */
+    long falselyDead() {
+        Set<Long> dead = new HashSet<>();
+        running()
+                .forEach(index -> agent(index)
+                        .dead()
+                        .forEach(each -> dead.add(each.member().id())));
+        return running().stream()
+                .filter(index -> dead.contains(agent(index).id()))
+                .count();
     }
 
     /** Returns whether every agent knows exactly these groups as lost. */
