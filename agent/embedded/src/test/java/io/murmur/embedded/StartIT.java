@@ -67,6 +67,25 @@ class StartIT {
     }
 
     @Test
+    void agentsShareThreadsThatOutliveAnyOneOfThem() throws Exception {
+        int processors = Runtime.getRuntime().availableProcessors();
+        EmbeddedAgent first = agents.start(agents.builder("first"));
+        EmbeddedAgent last = first;
+        for (int i = 0; i <= processors; i++) {
+            last = agents.start(agents.builder("other-" + i));
+        }
+        EmbeddedAgent observer = last;
+        Agents.await(() -> observer.health().members() == processors + 2);
+        assertTrue(Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().startsWith("murmur-agent"))
+                        .count()
+                <= processors);
+        first.close();
+        agents.start(agents.builder("late").seeds(observer.address()));
+        Agents.await(() -> observer.health().members() == processors + 2);
+    }
+
+    @Test
     void aDataDirectoryKeepsIdentityAndEntriesEvenIfTheClosingThreadIsInterrupted() throws Exception {
         EmbeddedAgent.Builder builder = agents.builder("ada").dataDirectory(directory);
         EmbeddedAgent first = agents.start(builder);

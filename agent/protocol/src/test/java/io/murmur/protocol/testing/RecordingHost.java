@@ -33,6 +33,7 @@ public final class RecordingHost implements Host {
     private boolean lent;
     private boolean provesSenders;
     private long id;
+    private long lagNanos;
 
     /** A datagram that the agent sent. */
     public record Sent(Address to, Bytes bytes) {
@@ -50,6 +51,16 @@ public final class RecordingHost implements Host {
 
     public RecordingHost(int mtu) {
         buffer = new byte[mtu];
+    }
+
+    /** Sets how long each further input has waited. */
+    public void lagNanos(long nanos) {
+        lagNanos = nanos;
+    }
+
+    @Override
+    public long lagNanos() {
+        return lagNanos;
     }
 
     @Override

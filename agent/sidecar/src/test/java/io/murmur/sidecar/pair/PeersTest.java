@@ -1,6 +1,8 @@
 package io.murmur.sidecar.pair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.pair.Peers.Versions;
@@ -36,6 +38,14 @@ class PeersTest {
         assertEquals(Versions.BOTH, speech(peers, ONE, false));
         peers.onReceived(ONE, 2);
         assertEquals(Versions.TWO, speech(peers, ONE, false));
+    }
+
+    @Test
+    void copiesInVersionOneDoNotShowThatItIsNeeded() {
+        for (int i = 0; i < 3; i++) {
+            assertFalse(peers.onReceived(ONE, 1) || peers.onReceived(ONE, 2));
+        }
+        assertTrue(!peers.onReceived(ONE, 1) && peers.onReceived(ONE, 1));
     }
 
     @Test

@@ -1,0 +1,76 @@
+package io.murmur.protocol.membership;
+
+import static io.murmur.protocol.testing.Swarm.MILLI;
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Rig;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Message;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks that late responses and late inputs cause neither more traffic nor false deaths. */
+class LatenessTest {
+    private final Rig rig = new Rig(20, Settings.lan());
+
+    private static Message suspicion(int member) {
+        return new Message.Update(
+                Swarm.member(member).with(Status.SUSPECT), Swarm.member(1).id());
+    }
+
+    /** Returns the datagrams of 20 s with a write in each, once the agents have measured the network. */
+    private static int traffic(long latencyNanos) {
+        Swarm swarm = Swarm.of(40, Settings.lan(), 5);
+        swarm.network().latency(latencyNanos, latencyNanos * 11 / 10);
+        swarm.run(20 * SECOND);
+        swarm.history().clear();
+        for (int second = 0; second < 20; second++) {
+            swarm.put(second, "key", "value " + second);
+            swarm.run(SECOND);
+        }
+        assertEquals(0, swarm.history().count(Event.MemberChanged.class, _ -> true), "suspicions");
+        int datagrams = swarm.history().sendings().size();
+        assertTrue(swarm.until(swarm::agrees, 5 * SECOND));
+        return datagrams;
+    }
+
+    @Test
+    void aSlowNetworkCausesNoSuspicionAndNoMoreTraffic() {
+        int near = traffic(MILLI);
+        int far = traffic(200 * MILLI);
+        assertTrue(far <= near, far + " datagrams at a round trip of 400 ms, and " + near + " at 2 ms");
+    }
+
+    @Test
+    void aStaleRequestGetsNoResponse() {
+        Message[] requests = {new Message.Ping(7, Swarm.member(0).id()), new Message.Digest(8)};
+        rig.host().lagNanos(2 * SECOND);
+        assertEquals(List.of(), rig.receive(1, requests).sent());
+        rig.host().lagNanos(SECOND / 2);
+        assertTrue(rig.receive(1, requests).sent().contains(new Message.Ack(7)));
+    }
+
+    @Test
+    void aStaleDatagramStillDeliversEntriesAndSuspicionsOfTheAgentItself() {
+        rig.host().lagNanos(2 * SECOND);
+        rig.receive(1, suspicion(0), suspicion(2), new Message.Push(1, rig.entry(1, "key", "value", 0)));
+        assertEquals(1, rig.agent().state().size());
+        assertEquals(1, rig.events(Event.Refuted.class).size());
+        assertEquals(Status.ALIVE, rig.status(2));
+    }
+
+    @Test
+    void aProbeThatTimesOutLateIsNotEscalatedAtOnce() {
+        while (rig.sent().stream().noneMatch(Message.Ping.class::isInstance)) {
+            rig.run(MILLI);
+        }
+        rig.host().lagNanos(100 * MILLI);
+        assertTrue(rig.run(400 * MILLI).sent().stream().noneMatch(Message.PingRequest.class::isInstance));
+        assertTrue(rig.run(100 * MILLI).sent().stream().anyMatch(Message.PingRequest.class::isInstance));
+    }
+}
