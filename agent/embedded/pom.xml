@@ -52,6 +52,14 @@
 
   <build>
     <plugins>
+      <!-- Otherwise the last build's shaded jar is shaded again, and its classes win over those of changed modules. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
       <!--
         The jar has Murmur's modules, and private copies of two libraries. Netty's version and global settings then
         stay the application's own, and the JVM does not verify Bouncy Castle's signed jar at each start.

@@ -115,7 +115,7 @@ class LauncherTest {
     private static List<String> launched(Path root, String command, Map<String, String> environment) throws Exception {
         Path launcher = root.resolve("murmur");
         if (!Files.exists(launcher)) {
-            Files.writeString(root.resolve("pom.xml"), "");
+            Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
             Files.writeString(launcher, launcher().replace("\nsystem=\n", "\nsystem='" + root + "'\n"));
             for (String jar : List.of("agent/sidecar/target/murmur-sidecar-1.jar", "sim/target/murmur-sim-1.jar")) {
                 Files.createDirectories(root.resolve(jar).getParent());
@@ -169,6 +169,18 @@ class LauncherTest {
         Files.move(root.resolve("jdk"), root.resolve("runtime"));
         List<String> installed = launched(root, "--help", Map.of());
         assertTrue(installed.contains("members") && !installed.contains("schema"), installed.toString());
+    }
+
+    @Test
+    void runsNoJarOfAnEarlierVersion(@TempDir Path root) throws Exception {
+        Path libraries = Files.createDirectories(root.resolve("sim/target/lib"));
+        Path earlier = Files.createFile(libraries.resolve("murmur-protocol-0.9.jar"));
+        Path current = Files.createFile(libraries.resolve("murmur-protocol-1.jar"));
+        Files.createFile(libraries.resolveSibling("murmur-sim-0.9.jar"));
+
+        assertTrue(String.join(" ", launched(root, "sim", Map.of())).contains("/murmur-sim-1.jar:"));
+        assertFalse(Files.exists(earlier));
+        assertTrue(Files.exists(current));
     }
 
     @Test
