@@ -16,9 +16,18 @@ final class ReportSchedule {
     /** The intervals since the content changed, or since it was last repeated. */
     private byte intervals;
 
+    private boolean assumed;
+
+    /** Assumes that the leader has the next content already. The offset staggers the members' reports. */
+    void assumeReported(long offset) {
+        assumed = true;
+        intervals = (byte) (REPEATS + Math.floorMod(offset, INTERVALS_MAX));
+    }
+
     /** Returns whether to report in this interval. */
     boolean isDue(int fingerprint) {
-        intervals = (byte) (fingerprint == content ? intervals + 1 : 1);
+        intervals = (byte) (assumed || fingerprint == content ? intervals + 1 : 1);
+        assumed = false;
         content = fingerprint;
         if (intervals >= REPEATS + INTERVALS_MAX) {
             intervals = REPEATS;

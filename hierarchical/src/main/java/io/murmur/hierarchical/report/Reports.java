@@ -128,11 +128,17 @@ public final class Reports {
         whole = local.nowNanos() - absentNanos >= groups.settings().formation().holdDownNanos();
     }
 
-    /** Assumes that every leader is reachable, and has been for the hold-down period. */
+    /** Assumes that every leader is reachable, and has been for the hold-down period, and has this agent's report. */
     public void assumeWhole() {
         reach = (byte) groups.tree().top();
         whole = true;
         absentNanos = local.nowNanos() - groups.settings().formation().holdDownNanos();
+        schedule.assumeReported(local.id());
+        LocalGroup group = groups.at(0);
+        if (group != null) {
+            group.digest(TreeDigest.of(groups.tree().chainDigest(0, reach, whole)));
+        }
+        updateDigest();
     }
 
     /** Reports to the leader of a group. */

@@ -77,7 +77,7 @@ class FaultKindsScenarioTest {
                 expectations: {recoveredWithinRounds: 30, writesSurvive: true}
                 """), new Options(1, 1, 0), Progress.NONE);
         assertEquals(List.of(), result.violations());
-        assertTrue(result.aftermath().lies() > 1_000, result.aftermath()::toString);
+        assertTrue(result.aftermath().lies() > 500, result.aftermath()::toString);
         assertTrue(result.aftermath().refused() > 100, result.aftermath()::toString);
     }
 

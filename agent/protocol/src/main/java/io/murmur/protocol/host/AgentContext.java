@@ -23,9 +23,6 @@ public final class AgentContext {
     /** A request that has waited this long for the agent gets no response, because its sender has given up. */
     public static final long STALE_NANOS = 1_000_000_000L;
 
-    /** Measured delay raises no timeout beyond this. */
-    private static final long TIMEOUT_NANOS_MAX = 2_000_000_000L;
-
     private static final int DRAWS_MAX = 64;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -347,17 +344,12 @@ public final class AgentContext {
 
     /** Returns the timeout of a request to a member of the roster: the measured delay, but at least the floor. */
     public long memberTimeoutNanos(long floorNanos) {
-        return timeoutNanos(extras == null ? null : extras.near, floorNanos);
+        return RoundTrips.timeoutNanos(extras == null ? null : extras.near, lagNanos(), floorNanos);
     }
 
     /** Returns the timeout of a request to any agent of the swarm: the measured delay, but at least the floor. */
     public long timeoutNanos(long floorNanos) {
-        return timeoutNanos(extras == null ? null : extras.far, memberTimeoutNanos(floorNanos));
-    }
-
-    private long timeoutNanos(@Nullable RoundTrips estimate, long floorNanos) {
-        long delayNanos = lagNanos() + (estimate == null ? 0 : estimate.timeoutNanos());
-        return Math.max(floorNanos, Math.min(delayNanos, TIMEOUT_NANOS_MAX));
+        return RoundTrips.timeoutNanos(extras == null ? null : extras.far, lagNanos(), memberTimeoutNanos(floorNanos));
     }
 
     // --- host ------------------------------------------------------------------------------------------------------
@@ -492,11 +484,7 @@ public final class AgentContext {
 
     /** Completes a long link. Returns its duration in nanoseconds, or -1 if no such link is open. */
     public long closeLink(int exchange, long peer) {
-        long durationNanos = extras == null ? -1 : extras.closeLink(exchange, peer, nowNanos);
-        if (durationNanos >= 0 && !isStale()) {
-            extras().far = RoundTrips.update(extras().far, durationNanos);
-        }
-        return durationNanos;
+        return extras == null ? -1 : extras.closeLink(exchange, peer, nowNanos, !isStale());
     }
 
     private Extras extras() {

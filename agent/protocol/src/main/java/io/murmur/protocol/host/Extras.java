@@ -53,10 +53,13 @@ final class Extras {
     }
 
     /** See {@link AgentContext#closeLink}. */
-    long closeLink(int exchange, long peer, long nowNanos) {
+    long closeLink(int exchange, long peer, long nowNanos, boolean measures) {
         long duration = links == null ? -1 : links.close(exchange, peer, nowNanos);
         if (duration >= 0 && links != null && links.isEmpty()) {
             links = null;
+        }
+        if (duration >= 0 && measures) {
+            far = RoundTrips.update(far, duration);
         }
         return duration;
     }

@@ -10,6 +10,9 @@ final class RoundTrips {
     /** A single slow peer can raise the estimate only gradually, because samples are capped at twice the timeout. */
     private static final long FIRST_SAMPLE_NANOS_MAX = 500_000_000L;
 
+    /** Measured delay raises no timeout beyond this. */
+    private static final long TIMEOUT_NANOS_MAX = 2_000_000_000L;
+
     private long smoothedNanos;
     private long variationNanos;
 
@@ -20,8 +23,14 @@ final class RoundTrips {
     }
 
     /** Returns the time within which nearly all responses arrive. */
-    long timeoutNanos() {
+    private long timeoutNanos() {
         return smoothedNanos + Math.max(4 * variationNanos, smoothedNanos / 4);
+    }
+
+    /** Returns the timeout of a request by an agent that is itself late by {@code lagNanos}. */
+    static long timeoutNanos(@Nullable RoundTrips estimate, long lagNanos, long floorNanos) {
+        long delayNanos = lagNanos + (estimate == null ? 0 : estimate.timeoutNanos());
+        return Math.max(floorNanos, Math.min(delayNanos, TIMEOUT_NANOS_MAX));
     }
 
     /** Returns the estimate with one more sample, or null if it is negligible. */

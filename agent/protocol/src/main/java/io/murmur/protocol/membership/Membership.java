@@ -301,6 +301,9 @@ public final class Membership implements Piggyback {
             claims.add(member, forwarded);
         }
         onApplied(member, forwarded);
+        if (before == Status.DEAD && member.status().live()) {
+            rosters().onRevived();
+        }
         if (member.status() == Status.SUSPECT) {
             startSuspicion(member, source);
         }

@@ -23,6 +23,9 @@ public final class RosterSync {
     private final Membership membership;
     private long comparedNanos = Long.MIN_VALUE / 2;
 
+    /** Whether a dead member has returned since the last comparison. After a partition, more are about to. */
+    private boolean revived;
+
     RosterSync(AgentContext local, MembershipSettings settings, Membership membership) {
         this.local = local;
         this.settings = settings;
@@ -40,6 +43,7 @@ public final class RosterSync {
         }
         if (local.nowNanos() - comparedNanos >= compareNanos()) {
             comparedNanos = local.nowNanos();
+            revived = false;
             reply.add(new Message.Rosters(false, local.roster().sums(bits())));
         }
     }
@@ -51,8 +55,12 @@ public final class RosterSync {
     private long compareNanos() {
         boolean changing = !membership.claims().isEmpty() || membership.isChecking();
         return changing
-                ? 2 * local.memberTimeoutNanos(settings.probeIntervalNanos() / 2)
+                ? 2 * local.memberTimeoutNanos(settings.probeIntervalNanos() / (revived ? 8 : 2))
                 : local.memberTimeoutNanos(settings.probeTimeoutNanos() / 2);
+    }
+
+    void onRevived() {
+        revived = true;
     }
 
     /** Handles a peer's checksums, and responds with the members of the buckets that differ. */

@@ -172,11 +172,7 @@ final class Features {
         add(new TagRoutes(registrations, entries));
         add(new AdminRoutes(node, operations, version, signals));
         add(operations.keys());
-        add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
-        add(Feature.every(1, () -> memory.check(node.view())));
-        OverloadTrouble overload = new OverloadTrouble(node.troubles());
-        add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
-        add(Feature.every(1, () -> refusals.tick(node.view().roster())));
+        startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(node, store, telemetry);
         add(Enrolment.of(node, store.owner(), admission.revocations()));
@@ -187,6 +183,14 @@ final class Features {
         }
         handlers.start(node, tags.inbox(node), signals);
         return new Handles(operations, services, registrations, reports.readings(), dns, ledger);
+    }
+
+    private void startHealthChecks(Node node) {
+        OverloadTrouble overload = new OverloadTrouble(node.troubles());
+        add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
+        add(Feature.every(1, () -> memory.check(node.view())));
+        add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
+        add(Feature.every(1, () -> refusals.tick(node.view().roster())));
     }
 
     private void startMerging(MergingRequests requests, Watches watches) {
