@@ -30,6 +30,7 @@ class ResultFieldsScenarioTest {
             "agentSettings",
             "treeSettings",
             "faults",
+            "load",
             "operations",
             "footprints",
             "tracing.metrics.attributes");
@@ -89,6 +90,10 @@ class ResultFieldsScenarioTest {
         Set<String> written = new TreeSet<>();
         collect("", result("--scenario", tree, "--tracing", "counted"), written);
         collect("", result("--agents", "20", "--runs", "2", "--tracing", "all"), written);
+        collect(
+                "",
+                result("--agents", "20", "--with", "timing=network,machines.agents=10,workload.from=5,workload.to=5"),
+                written);
 
         // objects that the manual documents field by field
         written.removeAll(Set.of("rounds", "millis", "updates", "tracing", "tracing.spans", "tracing.metrics", "runs"));

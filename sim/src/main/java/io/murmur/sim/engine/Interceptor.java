@@ -35,6 +35,11 @@ public interface Interceptor {
             return shard.nowNanos();
         }
 
+        /** Returns how long the current input has waited, as the agent sees it. */
+        long lagNanos() {
+            return shard.lagNanos();
+        }
+
         /** Returns how many datagrams the agent has sent so far. */
         public int sequence() {
             return shard.sequence();

@@ -172,13 +172,7 @@ public final class JsonResults {
             landmark(node.putObject("groupsFormed"), growth.groups());
             landmark(node.putObject("treeFormed"), growth.tree());
         }
-        FaultSummary aftermath = result.aftermath();
-        node.put("summary", aftermath.summary());
-        node.put("writesLost", aftermath.lost());
-        node.put("liesTold", aftermath.lies());
-        node.put("liesRefused", aftermath.refused());
-        ArrayNode faults = node.putArray("faults");
-        aftermath.incidents().forEach(incident -> put(incident, faults.addObject()));
+        put(result.aftermath(), node);
         if (!result.load().isEmpty()) {
             node.set("load", MAPPER.valueToTree(result.load()));
         }
@@ -188,6 +182,15 @@ public final class JsonResults {
         ArrayNode violations = node.putArray("violations");
         result.violations().forEach(violation -> violations.add(violation.toString()));
         return node;
+    }
+
+    private static void put(FaultSummary aftermath, ObjectNode node) {
+        node.put("summary", aftermath.summary());
+        node.put("writesLost", aftermath.lost());
+        node.put("liesTold", aftermath.lies());
+        node.put("liesRefused", aftermath.refused());
+        ArrayNode faults = node.putArray("faults");
+        aftermath.incidents().forEach(incident -> put(incident, faults.addObject()));
     }
 
     private static void putUpdates(Result result, ObjectNode updates) {
