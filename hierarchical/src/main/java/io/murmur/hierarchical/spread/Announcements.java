@@ -38,6 +38,9 @@ final class Announcements {
     /** The further offers of an entry that the multicast did not deliver to this agent. */
     private static final int MISSED_OFFERS = 8;
 
+    /** How often the announcements of one burst of entries wait for a late multicast. */
+    private static final int POSTPONEMENTS_MAX = 8;
+
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Supplier<KnownTree> tree;
@@ -50,6 +53,7 @@ final class Announcements {
 
     private int size;
     private int losslessRounds;
+    private int postponements;
     private int turn;
     private boolean scheduled;
 
@@ -155,6 +159,13 @@ final class Announcements {
             return;
         }
         scheduled = false;
+        // while this agent is late the multicast is too, and offers would compete with it
+        if (local.lagNanos() > settings.announcementNanos() / 2
+                && !rate.isStreaming()
+                && postponements++ < POSTPONEMENTS_MAX) {
+            schedule();
+            return;
+        }
         removeIf(each -> each.round >= 0 && !isCurrent(each.entry));
         sendRound();
         int rounds = isLossless() ? 1 : settings.announcements().size();
