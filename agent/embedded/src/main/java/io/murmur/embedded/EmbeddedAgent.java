@@ -83,12 +83,13 @@ public final class EmbeddedAgent implements AutoCloseable {
         View view = sidecar.node().view();
         Troubles troubles = sidecar.node().troubles();
         Map<String, String> reasons = new HashMap<>();
-        boolean ready = view.lifecycle() == Lifecycle.READY && !closed.get();
+        Lifecycle stage = sidecar.node().stage(view);
+        boolean ready = stage == Lifecycle.READY && !closed.get();
         for (Troubles.Report report : troubles.active()) {
             reasons.put(lower(report.trouble()), report.reason());
             ready &= report.trouble().ready();
         }
-        return new Health(ready, lower(view.lifecycle()), view.roster().live(), reasons);
+        return new Health(ready, lower(stage), view.roster().live(), reasons);
     }
 
     private static String lower(Enum<?> value) {

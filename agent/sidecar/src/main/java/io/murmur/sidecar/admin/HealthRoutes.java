@@ -54,12 +54,13 @@ public final class HealthRoutes {
     private ApiResponse response(View view, StateHashes.Roots hashes, boolean liveness) {
         List<TroubleDocument> troubles =
                 node.troubles().active().stream().map(TroubleDocument::of).toList();
-        boolean ready = view.lifecycle() == Lifecycle.READY && node.troubles().ready();
+        Lifecycle stage = node.stage(view);
+        boolean ready = stage == Lifecycle.READY && node.troubles().ready();
         boolean live = view.lifecycle() != Lifecycle.LEFT;
         HealthDocument document = new HealthDocument(
                 live,
                 ready,
-                Encodings.lower(view.lifecycle()),
+                Encodings.lower(stage),
                 view.roster().live(),
                 view.state().size() + view.home().size(),
                 hashes.whole(),

@@ -16,7 +16,8 @@ record NodeObservers(
         NetworkWatch network,
         PatternWatch patterns,
         IdentityTrouble identity,
-        Seeds seeds) {
+        Seeds seeds,
+        CatchUp catchUp) {
 
     static NodeObservers of(Config config, Store store, Troubles troubles) {
         return new NodeObservers(
@@ -26,7 +27,8 @@ record NodeObservers(
                 new NetworkWatch(System::nanoTime),
                 new PatternWatch(System::nanoTime, InstantSource.system()),
                 new IdentityTrouble(troubles),
-                new Seeds(config.agent().join(), store.restored().peers()));
+                new Seeds(config.agent().join(), store.restored().peers()),
+                new CatchUp(System::nanoTime));
     }
 
     /** Returns an observer that notifies the given ones first, and then these. */
@@ -41,6 +43,7 @@ record NodeObservers(
         all.add(new TopologyTrouble(troubles, config.hierarchical()));
         all.add(identity);
         all.add(seeds);
+        all.add(catchUp);
         return Observer.of(all);
     }
 }
