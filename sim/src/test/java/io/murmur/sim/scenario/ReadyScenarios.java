@@ -7,15 +7,16 @@ final class ReadyScenarios {
     /** Enough for a tree of three levels. */
     private static final int AGENTS_MAX = 20_100;
 
-    /** In these, all groups are in trouble for long, or the faults do not shrink with the swarm. */
-    private static final Map<String, Integer> SMALLER =
-            Map.of("tree-third-crashes", 1_000, "tree-lossy-minute", 300, "tree-million-churn", 10_000);
+    /** These last too long for that size, or have faults that must shrink with the swarm. */
+    private static final Map<String, Map<String, String>> SMALLER = Map.of(
+            "tree-third-crashes", Map.of("agents", "1000"),
+            "tree-lossy-minute", Map.of("agents", "300"),
+            "tree-million-churn", Map.of("agents", "5000", "faults.0.count", "150", "faults.1.perRound", "1"));
 
     private ReadyScenarios() {}
 
     static Scenario read(String name) {
-        Scenario scenario = ScenarioReader.read(name);
-        int max = SMALLER.getOrDefault(name, AGENTS_MAX);
-        return scenario.agents() > max ? scenario.withAgents(max) : scenario;
+        Scenario scenario = ScenarioReader.read(name, SMALLER.getOrDefault(name, Map.of()));
+        return scenario.agents() > AGENTS_MAX ? scenario.withAgents(AGENTS_MAX) : scenario;
     }
 }
