@@ -4,6 +4,7 @@ import io.murmur.embedded.StartException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ import java.util.concurrent.TimeUnit;
  * </pre>
  */
 public final class FleetHost {
+    private static final Logger LOG = System.getLogger(FleetHost.class.getName());
     private static final long SAMPLE_MILLIS = 250;
 
     private final Map<String, HostedAgent> agents = new ConcurrentHashMap<>();
@@ -64,7 +66,7 @@ public final class FleetHost {
         try {
             print("done", request.getFirst(), execute(request.get(1), request.subList(2, request.size())));
         } catch (Exception | Error e) {
-            e.printStackTrace();
+            LOG.log(Logger.Level.ERROR, "a request failed", e);
             print("failed", request.getFirst(), e.toString().replaceAll("\\s+", " "));
         }
     }
@@ -125,7 +127,7 @@ public final class FleetHost {
             print("sampled", began);
         } catch (RuntimeException e) {
             // the executor would end the sampling in silence
-            e.printStackTrace();
+            LOG.log(Logger.Level.ERROR, "the agents could not be sampled", e);
         }
     }
 
