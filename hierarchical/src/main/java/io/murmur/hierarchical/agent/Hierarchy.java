@@ -475,14 +475,14 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         for (int level = groups.highest(); level >= 0; level--) {
             LocalGroup membership = groups.at(level);
             if (membership != null) {
-                membership.election().leave(local.nowNanos());
+                membership.retire();
             }
         }
-        groups.heldSeats().forEach(seat -> seat.election().leave(local.nowNanos()));
+        groups.heldSeats().forEach(LocalGroup::retire);
         treeProtocol.changes().top().sayFarewell();
     }
 
-    /** Returns whether the units above have removed this agent from their configurations. */
+    /** Returns whether no group or unit depends on this leaving agent's vote any more. */
     @Override
     public boolean mayStop() {
         return treeProtocol.changes().top().mayStop();

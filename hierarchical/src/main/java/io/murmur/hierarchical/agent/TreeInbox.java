@@ -89,8 +89,14 @@ record TreeInbox(
             return true;
         }
         boolean foreign = datagram.group() != local.group();
+        LocalGroup own = groups.at(0);
+        boolean leaderless = own != null && !own.isLed();
+        if (!foreign && leaderless) {
+            treeProtocol.moves().onJoinRequest(datagram.sender());
+        }
+        // a member of another group gains nothing by moving to one without a leader
         boolean handled = hidesGroupFrom(datagram)
-                || yieldsTo(datagram.group())
+                || (foreign && leaderless && datagram.group() != 0)
                 || (foreign
                         && treeProtocol.moves().finder().referIfFull(join.self().zone(), reply));
         if (!handled && foreign && datagram.group() != 0) {
@@ -98,15 +104,6 @@ record TreeInbox(
                     new Message.Known(local.self())); // the sender may be trying a dead member that this agent replaces
         }
         return handled;
-    }
-
-    /**
-     * Returns whether to ignore a member of another group. Two leaderless groups would exchange their members for ever,
-     * and neither would regain a quorum, so only the one with the lower id admits the other's.
-     */
-    private boolean yieldsTo(long group) {
-        LocalGroup own = groups.at(0);
-        return group != 0 && own != null && !own.isLed() && Long.compareUnsigned(own.group(), group) > 0;
     }
 
     /** Returns whether to ignore a joining agent because this agent's resumed group may have been dissolved. */

@@ -56,6 +56,9 @@ final class TreeProtocol {
         }
         new KnownTerm(local, groups).observeElection();
         maintain(streaming);
+        if (reports.reach() >= groups.tree().top()) {
+            groups.markReached();
+        }
         if ((changes != null && changes.concernsTop()) || TopProtocol.isNeeded(groups, reports.reach())) {
             changes().top().tick(reports.reach());
         }
@@ -114,7 +117,7 @@ final class TreeProtocol {
         }
         boolean vanished = membership.leaderlessNanos() > settings.formation().vanishedNanos();
         if (membership.election().leader() != HardState.NO_MEMBER || vanished) {
-            groups.retire(level + 1, settings.formation().vanishedNanos());
+            groups.retire(level + 1);
         }
         reports.report(membership);
     }

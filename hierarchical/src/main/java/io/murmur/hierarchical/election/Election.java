@@ -78,16 +78,22 @@ public final class Election {
         if (message.group() != context.group) {
             return ElectionRejection.FOREIGN_GROUP;
         }
-        if (!context.knows(from) && !(message instanceof ElectionMessage.LeaderRequest)) {
+        if (!knows(from, message) && !(message instanceof ElectionMessage.LeaderRequest)) {
             return ElectionRejection.STRANGER;
         }
         if (message instanceof ElectionMessage.Relayable circular && circular.origin() != from) {
-            if (!context.knows(circular.origin())) {
+            if (!knows(circular.origin(), message)) {
                 return ElectionRejection.STRANGER;
             }
             return circular.slice().isEmpty() ? null : ElectionRejection.SECOND_HAND;
         }
         return null;
+    }
+
+    /** A leaving leader must be able to make a new member a voter. */
+    private boolean knows(long member, ElectionMessage message) {
+        return context.knows(member)
+                || (message instanceof ElectionMessage.Heartbeat && !context.votes() && context.host.hasLeft(member));
     }
 
     private void admit(long from, ElectionMessage message) {
@@ -167,12 +173,15 @@ public final class Election {
     }
 
     /**
-     * Returns whether this member can leave without a gap in leadership: it is not the leader, or has a responsive
-     * successor.
+     * Makes this member a {@linkplain #standBy standby} one, which is about to be removed. A leader transfers leadership
+     * now if it can. Otherwise it leads until it has made another member a voter.
      */
-    public boolean mayLeave(long nowNanos) {
+    public void retire(long nowNanos) {
         context.nowNanos = nowNanos;
-        return !(context.role() instanceof Leader leader) || leader.hasSuccessor();
+        context.standby = true;
+        if (context.role() instanceof Leader leader) {
+            leader.handOver();
+        }
     }
 
     /**

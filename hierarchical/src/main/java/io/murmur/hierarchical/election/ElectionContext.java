@@ -22,7 +22,7 @@ final class ElectionContext {
     final FollowedLeader followed = new FollowedLeader(this);
 
     long nowNanos;
-    /** Whether this member only fills a seat. It then campaigns last, and passes the leadership on if it wins. */
+    /** Whether this member only fills a seat, or is retiring. It then campaigns last, and passes the leadership on if it wins. */
     boolean standby;
     /** The membership that the host observes. */
     Ids wanted = Ids.NONE;

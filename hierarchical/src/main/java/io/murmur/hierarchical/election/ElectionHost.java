@@ -90,8 +90,8 @@ public interface ElectionHost {
         return true;
     }
 
-    /** Returns whether the leader notifies the members that it removes. Otherwise they find out when they campaign. */
-    default boolean notifiesRemoved() {
+    /** Returns whether a member is leaving or has left. It is not observed any more, but may lead until it has a successor. */
+    default boolean hasLeft(long member) {
         return false;
     }
 

@@ -5,6 +5,7 @@ import io.murmur.hierarchical.wire.Ids;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the progress of a leader's followers. */
@@ -83,26 +84,32 @@ final class FollowerTracker {
 
     /** Returns the first deputy if it has at least this priority, or {@link HardState#NO_MEMBER}. */
     long outranking(int priority, long sinceNanos) {
-        List<FollowerProgress> best = best(1, sinceNanos);
+        return outranking(priority, follower -> follower.respondedSince(sinceNanos));
+    }
+
+    /** Returns the best eligible member if it has at least this priority, or {@link HardState#NO_MEMBER}. */
+    long outranking(int priority, Predicate<FollowerProgress> eligible) {
+        List<FollowerProgress> best = best(1, eligible);
         return best.isEmpty() || best.getFirst().priority < priority ? HardState.NO_MEMBER : best.getFirst().id;
     }
 
     /** Returns the members that responded since {@code sinceNanos}, by priority and then in configuration order. */
     Ids deputies(long sinceNanos) {
-        List<FollowerProgress> best = best(ElectionMessage.DEPUTIES_MAX, sinceNanos);
+        List<FollowerProgress> best =
+                best(ElectionMessage.DEPUTIES_MAX, follower -> follower.respondedSince(sinceNanos));
         long[] ids = new long[best.size()];
         Arrays.setAll(ids, i -> best.get(i).id);
         return Ids.of(ids);
     }
 
-    private List<FollowerProgress> best(int count, long sinceNanos) {
+    private List<FollowerProgress> best(int count, Predicate<FollowerProgress> eligible) {
         List<FollowerProgress> best = new ArrayList<>(count + 1);
         for (FollowerProgress follower : followers) {
             int rank = best.size();
             while (rank > 0 && best.get(rank - 1).priority < follower.priority) {
                 rank--;
             }
-            if (rank < count && follower.respondedSince(sinceNanos)) {
+            if (rank < count && eligible.test(follower)) {
                 best.add(rank, follower);
                 if (best.size() > count) {
                     best.removeLast();

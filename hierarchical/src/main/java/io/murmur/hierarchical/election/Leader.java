@@ -5,6 +5,7 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Slice;
 import io.murmur.hierarchical.wire.Stamp;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -42,6 +43,13 @@ final class Leader implements Role {
 
     /** The responsive members that the latest step removed. They are notified once it is committed. */
     private Ids dismissed = Ids.NONE;
+    /** The removed members that have yet to be notified. */
+    private final ArrayDeque<Long> unnotified = new ArrayDeque<>(0);
+
+    /** Whether the next round carries a step that others wait for. */
+    private boolean urgent;
+
+    private long roundNanos;
 
     /** The observed membership that the configuration was last found to match, or null. */
     private @Nullable Ids matched;
@@ -128,6 +136,7 @@ final class Leader implements Role {
                 rounds.replaceRelays();
                 relayDeadlineNanos = nextHeartbeatNanos;
             }
+            notifyRemoved();
             resetTimer();
         }
     }
@@ -150,10 +159,32 @@ final class Leader implements Role {
         reportUnresponsive();
         context.followed.deputies = deputies();
         HeartbeatRound round = rounds.startRound(lease.request());
+        urgent = false;
+        roundNanos = context.nowNanos;
         nextHeartbeatNanos = context.nowNanos + context.settings.heartbeatNanos();
         relayDeadlineNanos = Math.min(context.nowNanos + relayTimeoutNanos(), nextHeartbeatNanos);
         renew(round);
+        notifyRemoved();
         resetTimer();
+    }
+
+    /**
+     * Takes the next step as soon as the last is committed, unless a standby leader can hand over instead. Either may
+     * bring the next round forward, as far as the send limits of the relays allow.
+     */
+    private void advance() {
+        if (context.standby && acts(context.nowNanos) && betterLeader() != HardState.NO_MEMBER) {
+            urgent = true;
+        } else {
+            reconfigure();
+        }
+        notifyRemoved();
+        long soonNanos = roundNanos + ElectionQueue.windowNanos(context.settings);
+        if (urgent && soonNanos < nextHeartbeatNanos) {
+            nextHeartbeatNanos = soonNanos;
+            relayDeadlineNanos = soonNanos;
+            resetTimer();
+        }
     }
 
     /** A relay that is only as slow as the others is not replaced, because that would add to the load. */
@@ -166,7 +197,7 @@ final class Leader implements Role {
     private long betterLeader() {
         boolean tenured = context.nowNanos - electedNanos >= context.settings.handOverAfterNanos();
         if (context.standby) {
-            return followers.outranking(tenured ? 0 : 1, recentNanos());
+            return successor(tenured ? 0 : 1);
         }
         // a priority cannot be verified, so only a leader that prefers not to lead believes it
         boolean yields = context.guard() == null || context.priority() < ElectionMessage.PRIORITY_MAX / 2;
@@ -231,6 +262,7 @@ final class Leader implements Role {
         } else {
             follower.acknowledged(round.sentNanos, number(ack.stamp()), ack.priority());
             renew(round);
+            advance();
         }
     }
 
@@ -250,6 +282,7 @@ final class Leader implements Role {
                 }
             }
             renew(round);
+            advance();
         }
     }
 
@@ -326,7 +359,7 @@ final class Leader implements Role {
 
     @Override
     public void onMembersChanged() {
-        reconfigure();
+        advance();
     }
 
     /**
@@ -342,15 +375,16 @@ final class Leader implements Role {
         boolean committed =
                 followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
         if (committed && acts(context.nowNanos) && context.wanted.size() > 0) {
-            notifyDismissed();
+            Arrays.stream(dismissed.toArray()).forEach(unnotified::add);
+            dismissed = Ids.NONE;
             Configuration next = nextConfiguration();
             boolean stuck = !next.equals(configuration) && !configure(next);
             persistDeadlineNanos = stuck
                     ? Math.min(persistDeadlineNanos, context.nowNanos + context.settings.leaseNanos())
                     : Long.MAX_VALUE;
-            matched = next.equals(configuration) && configuration.electorate().isMajorityOf(context.wanted)
-                    ? context.wanted
-                    : null;
+            boolean last = next.electorate().isMajorityOf(context.wanted);
+            matched = last && next.equals(configuration) ? context.wanted : null;
+            urgent |= !stuck && !next.equals(configuration) && (!last || context.standby);
         }
     }
 
@@ -382,27 +416,46 @@ final class Leader implements Role {
                 .toArray();
     }
 
-    private void notifyDismissed() {
-        int number = context.configuration().stamp().number();
-        for (int i = 0; i < dismissed.size(); i++) {
-            context.send(dismissed.at(i), new ElectionMessage.Removal(context.group, term, number));
+    /** A leaving member waits for this. Heartbeats come first. */
+    private void notifyRemoved() {
+        while (!unnotified.isEmpty() && !context.isBusy()) {
+            long member = unnotified.remove();
+            Configuration current = context.configuration();
+            if (!current.contains(member)) {
+                context.send(
+                        member,
+                        new ElectionMessage.Removal(
+                                context.group, term, current.stamp().number()));
+            }
         }
-        dismissed = Ids.NONE;
     }
 
     private boolean configure(Configuration next) {
         boolean kept = context.configure(next);
         if (kept) {
             matched = null;
-            dismissed = context.host.notifiesRemoved() ? Ids.of(responsiveOutside(next)) : Ids.NONE;
+            dismissed = Ids.of(responsiveOutside(next));
             followers.setMembers(next.members());
         }
         return kept;
     }
 
-    /** Returns whether a recently responsive member could take over. */
-    boolean hasSuccessor() {
-        return followers.outranking(0, recentNanos()) != HardState.NO_MEMBER;
+    /** Returns the best responsive member that stays, and has the configuration that it needs to win. */
+    private long successor(int priorityMin) {
+        int number = context.configuration().stamp().number();
+        return followers.outranking(
+                priorityMin,
+                follower -> follower.respondedSince(recentNanos())
+                        && follower.number == number
+                        && context.wanted.contains(follower.id));
+    }
+
+    /** Transfers leadership now if any member can take over. */
+    void handOver() {
+        long successor = successor(0);
+        if (successor != HardState.NO_MEMBER) {
+            transferLeadership(successor);
+        }
     }
 
     @Override

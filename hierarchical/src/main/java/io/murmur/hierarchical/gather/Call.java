@@ -112,7 +112,12 @@ final class Call {
         }
         attempts += worker == null ? 1 : 0;
         polls += worker == null ? 0 : 1;
-        dueNanos = now + context.settings().intervalNanos();
+        dueNanos = now + timeoutNanos() * Math.max(1, polls);
+    }
+
+    /** A retry before the response can have arrived would make another candidate repeat the work. */
+    private long timeoutNanos() {
+        return context.local().timeoutNanos(context.settings().intervalNanos());
     }
 
     private void dismissWorker() {
@@ -130,7 +135,7 @@ final class Call {
             return sender != null; // a slow candidate responds after its successor
         }
         long now = context.local().nowNanos();
-        long interval = context.settings().intervalNanos();
+        long interval = timeoutNanos();
         worker = sender;
         polls = 0;
         declined = response.equals(new GatherMessage.Progress(number, GatherMessage.Stage.BUSY)) ? declined + 1 : 0;

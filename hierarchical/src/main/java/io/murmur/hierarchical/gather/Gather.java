@@ -79,7 +79,12 @@ public final class Gather {
         changed = true;
         switch (GatherCodec.read(body)) {
             case null -> context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
-            case GatherMessage.Request request -> serve(request, from, reply);
+            case GatherMessage.Request request -> {
+                if (context.local().lagNanos()
+                        <= request.withinMillis() * NANOS_PER_MILLI) { // or its sender has given up
+                    serve(request, from, reply);
+                }
+            }
             case GatherMessage response -> {
                 // A response that no call awaits is normal: a retry may have overtaken it.
                 var _ = own.stream().anyMatch(gather -> gather.task().receive(response, from))

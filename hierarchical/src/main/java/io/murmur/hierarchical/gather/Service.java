@@ -113,7 +113,8 @@ final class Service {
         if (answer == null && task.isDone()) {
             answer = task.encode(bytes);
             expiryNanos = context.local().nowNanos()
-                    + RETAINED_INTERVALS * context.settings().intervalNanos();
+                    + RETAINED_INTERVALS
+                            * context.local().timeoutNanos(context.settings().intervalNanos());
         }
         Bytes encoded = answer;
         boolean sent = true;

@@ -15,6 +15,7 @@ import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionWriter;
+import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeDigest;
 import io.murmur.hierarchical.wire.TreeMessage;
@@ -24,6 +25,8 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.Arrays;
@@ -51,7 +54,7 @@ public final class LocalGroup implements ElectionHost {
 
     private final AgentContext local;
     private final LocalGroups groups;
-    /** Whether the agent is leaving the unit. It keeps voting until a configuration excludes it. */
+    /** Whether the agent is leaving the group. It keeps voting until a configuration excludes it. */
     private boolean retired;
     /** Piggybacks the addresses of unit members on election messages. Null at level 0, where the roster has them. */
     private final @Nullable MemberAddresses addresses;
@@ -60,6 +63,9 @@ public final class LocalGroup implements ElectionHost {
 
     /** When a leader was last known. */
     private long lastLedNanos;
+    /** When {@link #leaderlessNanos} was last called, which every tick does. */
+    private long checkedNanos;
+
     /** When another agent last reported that the group has a leader. */
     private long confirmedNanos;
     /** When this agent last won an election. */
@@ -101,6 +107,7 @@ public final class LocalGroup implements ElectionHost {
         this.groups = groups;
         this.lastLedNanos = local.nowNanos();
         this.confirmedNanos = lastLedNanos;
+        this.checkedNanos = lastLedNanos;
         this.addresses = level > 0 ? new MemberAddresses(new Resolver(groups.addresses(), level)) : null;
         this.election = new Election(group, local.id(), priority, settings, kept, local.random(), this);
         if (addresses != null) {
@@ -208,12 +215,18 @@ public final class LocalGroup implements ElectionHost {
         return proven;
     }
 
-    /** Starts leaving the unit. A leader does so only once it has a successor. */
+    /** Starts leaving the group. Until it is removed, this agent votes, and leads if no other voter can. */
     public void retire() {
-        if (!retired && election.mayLeave(local.nowNanos())) {
+        if (!retired) {
             retired = true;
-            election.leave(local.nowNanos());
+            election.retire(local.nowNanos());
         }
+    }
+
+    /** Ends the retirement. */
+    public void reinstate() {
+        retired = false;
+        election.standBy(false);
     }
 
     /** Returns the number of voters that hold no seat. A new leader has yet to hear from some of these members. */
@@ -225,7 +238,6 @@ public final class LocalGroup implements ElectionHost {
         return voters.members().size() - (int) seats;
     }
 
-    /** Returns whether {@link #retire} has taken effect. */
     public boolean isRetired() {
         return retired;
     }
@@ -247,12 +259,14 @@ public final class LocalGroup implements ElectionHost {
         return election.isLed(local.nowNanos());
     }
 
-    /** Returns how long this agent has been without a leader. */
+    /** Returns how long this agent has been without a leader. The time for which it was paused does not count. */
     public long leaderlessNanos() {
-        if (isLed()) {
-            lastLedNanos = local.nowNanos();
-        }
-        return local.nowNanos() - lastLedNanos;
+        long now = local.nowNanos();
+        long pausedNanos = Math.max(
+                0, now - checkedNanos - 2 * groups.settings().formation().reportNanos());
+        checkedNanos = now;
+        lastLedNanos = isLed() ? now : Math.min(now, lastLedNanos + pausedNanos);
+        return now - lastLedNanos;
     }
 
     /** Records that another agent has contact with the group's leader. */
@@ -292,6 +306,26 @@ public final class LocalGroup implements ElectionHost {
      */
     public boolean isOrphaned(long orphanNanos) {
         return leaderlessNanos() > (election.votes() ? orphanNanos : orphanNanos / NON_VOTER_DIVISOR);
+    }
+
+    /** Returns the number of voters of the level-0 group that the roster lists with a status. */
+    public int countVoters(Status status) {
+        Ids voters = election.configuration().members();
+        int count = 0;
+        for (int i = 0; i < voters.size(); i++) {
+            Member voter = local.roster().find(voters.at(i));
+            count += voter != null && voter.status() == status ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Returns whether the level-0 group has no leader, and the voters that have not left are too few to elect one. */
+    public boolean isDeserted() {
+        if (leaderlessNanos() == 0) {
+            return false;
+        }
+        Configuration voters = election.configuration();
+        return voters.members().size() - countVoters(Status.LEFT) < voters.quorum();
     }
 
     /** Sends an election message. A unit has no roster, so relayable messages also carry members' addresses. */
@@ -352,6 +386,12 @@ public final class LocalGroup implements ElectionHost {
         if (level == 0) {
             local.probe(member);
         }
+    }
+
+    @Override
+    public boolean hasLeft(long member) {
+        Member known = level == 0 && member != local.id() ? local.roster().find(member) : null;
+        return known != null && known.status() == Status.LEFT;
     }
 
     @Override
@@ -417,12 +457,6 @@ public final class LocalGroup implements ElectionHost {
         return kept;
     }
 
-    /** A leaving member of a unit waits for its removal, and never campaigns. */
-    @Override
-    public boolean notifiesRemoved() {
-        return level > 0;
-    }
-
     @Override
     public void observe(ElectionEvent event) {
         if (event instanceof ElectionEvent.BecameLeader) {
@@ -432,9 +466,10 @@ public final class LocalGroup implements ElectionHost {
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }
-        boolean reports =
-                event instanceof ElectionEvent.LeaseAcquired || (level > 0 && event instanceof ElectionEvent.Followed);
-        if (reports && replaced != 0) {
+        // A leaving predecessor waits for the new leader's report. A new member may succeed one at once.
+        boolean reports = (event instanceof ElectionEvent.LeaseAcquired && (replaced != 0 || election.term() > 1))
+                || (event instanceof ElectionEvent.Followed && (level > 0 ? replaced != 0 : groups.mayBeDetached()));
+        if (reports) {
             groups.expedite();
         }
         local.observe(new TreeEvent.Elected(level, group(), event));

@@ -302,15 +302,13 @@ public final class LocalGroups extends TreeKnowledge {
     /**
      * Retires from the units at {@code level} and above. The agent keeps voting until a configuration excludes it; in a
      * unit of two, the other member could not form a quorum alone.
-     *
-     * @param timeoutNanos the agent also leaves a unit that has been leaderless for this long
      */
-    public void retire(int level, long timeoutNanos) {
+    public void retire(int level) {
         for (int at = level; at < memberships.length; at++) {
             memberships[at].retire();
         }
-        while (memberships.length > level && isDone(memberships[highest()], timeoutNanos)) {
-            remember(removeHighest());
+        while (memberships.length > level && isDone(memberships[highest()])) {
+            leaveUnits(highest());
         }
     }
 
@@ -320,9 +318,14 @@ public final class LocalGroups extends TreeKnowledge {
         return membership;
     }
 
-    private boolean isDone(LocalGroup membership, long timeoutNanos) {
-        return !membership.election().configuration().contains(local.id())
-                || membership.leaderlessNanos() > timeoutNanos;
+    /** Retired voters could elect each other for ever in a unit that their groups have abandoned. */
+    private boolean isDone(LocalGroup membership) {
+        Descriptor unit = tree().unit(membership.level());
+        boolean abandoned = unit == null || unit.group() != membership.group();
+        FormationSettings formation = settings.formation();
+        return !membership.election().votes()
+                || (abandoned && membership.leads())
+                || membership.leaderlessNanos() > (abandoned ? formation.vanishedNanos() : formation.giveUpNanos());
     }
 
     /** Retains the hard state, so that an agent that returns to a group cannot vote twice in a term. */

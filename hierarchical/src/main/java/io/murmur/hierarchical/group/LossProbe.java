@@ -48,6 +48,9 @@ final class LossProbe {
     /** Whether an agent has responded in this round that has yet to reach the top. */
     private boolean arriving;
 
+    /** Whether the current round started after another agent had found the group. */
+    private boolean rechecks;
+
     private long confirmedNanos;
 
     private record Members(Roster roster, Configuration voters) {}
@@ -106,6 +109,11 @@ final class LossProbe {
         unconfirmed.removeIf(this::isPeer);
         boolean ended = remaining > 0 && --remaining == 0;
         Loss loss = losses.find(group);
+        if (ended && loss != null && !loss.isLost() && !rechecks) {
+            rechecks = true; // the group may have just returned, and its members must not be listed as dead
+            start();
+            return false;
+        }
         if (loss != null && (members == null ? hasAllNodes() : accountsForMembers(members, loss, ended))) {
             if (loss.isLost()) {
                 losses.merge(loss.found());

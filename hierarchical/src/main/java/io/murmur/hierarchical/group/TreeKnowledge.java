@@ -32,6 +32,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     private final boolean preformed;
 
     private long reportedTo;
+    private long reachedNanos = Long.MAX_VALUE;
 
     TreeKnowledge(
             AgentContext local,
@@ -130,6 +131,16 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     /** Returns whether there may be units above the agent's group that it has yet to learn of. */
     public boolean mayBeDetached() {
         return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
+    }
+
+    /** Records that this agent reaches the top's leader. */
+    public void markReached() {
+        reachedNanos = local.nowNanos();
+    }
+
+    /** Returns whether this agent last reached the top's leader more than {@code nanos} ago. */
+    public boolean isCutOffFor(long nanos) {
+        return reachedNanos < local.nowNanos() - nanos;
     }
 
     /** Returns the receiver of this agent's latest report, or 0. */

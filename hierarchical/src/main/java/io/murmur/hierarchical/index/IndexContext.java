@@ -29,6 +29,9 @@ final class IndexContext {
     /** The index leaves 1/n of the send limit to probes and reports. */
     private static final int SPARED_DIVISOR = 4;
 
+    /** Loss is the likelier cause of this many timeouts in a row. */
+    private static final int PROMPT_ATTEMPTS = 5;
+
     private final GatherContext agent;
     private final List<Batch> batches = new ArrayList<>(0);
     private final Map<Address, Batch> open = new LinkedHashMap<>(0);
@@ -64,6 +67,13 @@ final class IndexContext {
 
     long intervalNanos() {
         return agent.settings().intervalNanos();
+    }
+
+    /** Returns the time until a retry. It follows the measured delay, and doubles after the first few attempts. */
+    long retryNanos(int attempts) {
+        long timeoutNanos = local().timeoutNanos(intervalNanos() / 2);
+        long backoffNanos = timeoutNanos << Math.clamp(attempts - PROMPT_ATTEMPTS, 0, PROMPT_ATTEMPTS);
+        return Math.max(timeoutNanos, Math.min(backoffNanos, reportsNanos(1) / 2));
     }
 
     /** Returns the duration of some report intervals. */

@@ -128,15 +128,14 @@ final class Publication {
                     return;
                 }
                 subscriber.sent |= 1L << index;
-                subscriber.pollNanos = now + context.intervalNanos() / 2;
+                subscriber.pollNanos = now + context.retryNanos(0);
             }
         }
         if (now >= subscriber.pollNanos
                 && context.send(
                         subscriber.address,
                         new IndexMessage.Current(topic, snapshot.status(), snapshot.version(), true))) {
-            subscriber.polls++;
-            subscriber.pollNanos = now + context.intervalNanos() / 2;
+            subscriber.pollNanos = now + context.retryNanos(++subscriber.polls);
         }
     }
 

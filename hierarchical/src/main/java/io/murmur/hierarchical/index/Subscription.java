@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** A subscriber's copy of a topic. It outlasts a change of publisher, and is kept when the publisher is silent. */
 final class Subscription {
     private static final long NEVER = Long.MAX_VALUE;
-    /** This many requests are an interval apart, and later ones a report interval. */
-    private static final int QUICK_ATTEMPTS = 15;
 
     private final IndexContext context;
     private final Topic topic;
@@ -61,10 +59,10 @@ final class Subscription {
             askedNanos = Math.min(askedNanos, now);
             if (request(true)) {
                 attempts++;
-                dueNanos = now + (attempts < QUICK_ATTEMPTS ? context.intervalNanos() : context.reportsNanos(1)) / 2;
+                dueNanos = now + context.retryNanos(attempts);
             }
         }
-        if (askedNanos != NEVER && attempts < QUICK_ATTEMPTS) {
+        if (askedNanos != NEVER && dueNanos - now < context.reportsNanos(1) / 2) {
             context.retrySoon();
         }
     }
@@ -175,12 +173,16 @@ final class Subscription {
         int depth = topic.kind() == Topic.Kind.NEAREST ? 2 * context.tree().top() - topic.level() : topic.level();
         return working || topic.kind() == Topic.Kind.NAMES
                 ? lostNanos + context.reportsNanos(Math.max(0, depth))
-                : context.reportsNanos(1);
+                : overdueNanos();
     }
 
-    /** Returns whether a request has gone without a result for a report interval. */
+    /** Returns whether a request has gone without a result for a report interval, or for two timeouts. */
     boolean isOverdue() {
-        return hasWaited(context.reportsNanos(1));
+        return hasWaited(overdueNanos());
+    }
+
+    private long overdueNanos() {
+        return Math.max(context.reportsNanos(1), 2 * context.local().timeoutNanos(0));
     }
 
     /** Returns whether the publisher has been silent for so long that the {@link #snapshot} may be given up. */

@@ -7,6 +7,7 @@ import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,11 @@ final class UnitNames {
     private NameTable table = new NameTable(Bytes.NONE, false);
     private Coverage coverage = Coverage.NONE;
     private boolean ready;
+
+    /** The group's roster at the last refresh. */
+    private @Nullable Roster roster;
+    /** Until when an agent that has moved to this group may still count in its former one. */
+    private long movedNanos = Long.MIN_VALUE;
 
     /** A group of the unit, and its names. */
     record Child(Descriptor group, NameTable names) {}
@@ -115,9 +121,22 @@ final class UnitNames {
         if (!next.equals(inputs)) {
             inputs = next;
             table = NameTable.of(InstanceRow.select(group, (_, _) -> true));
+            movedNanos = hasMover(group.roster()) ? context.nowNanos() + context.reportsNanos(1) / 2 : movedNanos;
+            roster = group.roster();
         }
-        coverage = Coverage.ofGroup(group.roster().live());
+        coverage = new Coverage(group.roster().live(), 1, 0, 0, context.nowNanos() < movedNanos);
+        if (coverage.changing()) {
+            context.retrySoon();
+        }
         ready = true;
+    }
+
+    /** An agent raises its incarnation when it leaves a group. */
+    private boolean hasMover(Roster next) {
+        Roster before = roster;
+        return before != null
+                && next.any(member ->
+                        member.status().live() && member.incarnation() > 0 && before.find(member.id()) == null);
     }
 
     private void refreshUnit(UnitNames own) {

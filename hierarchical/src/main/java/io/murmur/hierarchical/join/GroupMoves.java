@@ -19,6 +19,7 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -60,6 +61,9 @@ public final class GroupMoves {
     /** Null unless the agent is orphaned. */
     private @Nullable Refounding refounding;
 
+    /** Null unless the group is deserted. */
+    private @Nullable Succession succession;
+
     public GroupMoves(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
         this.settings = settings;
@@ -71,7 +75,7 @@ public final class GroupMoves {
         LocalGroup membership = groups.at(0);
         return isMisplaced(local, groups)
                 || (membership != null
-                        && membership.isOrphaned(settings.formation().orphanNanos()));
+                        && (membership.isOrphaned(settings.formation().orphanNanos()) || membership.isDeserted()));
     }
 
     public GroupFinder finder() {
@@ -175,8 +179,9 @@ public final class GroupMoves {
             finder().probe();
         }
         LocalGroup membership = groups.at(0);
-        orphaned =
-                membership != null && membership.isOrphaned(settings.formation().orphanNanos());
+        orphaned = membership != null
+                && membership.isOrphaned(settings.formation().orphanNanos())
+                && !mayElect(membership);
         Address other = orphaned ? other() : null;
         if (other != null) {
             local.send(other, new Message.Join(local.self()));
@@ -185,6 +190,55 @@ public final class GroupMoves {
             refoundIfDue(membership);
         } else {
             refounding = null;
+        }
+        succeedIfDeserted();
+    }
+
+    /** Returns whether a quorum is alive, so that moving would only cost the group its voters. The wait is bounded. */
+    private boolean mayElect(LocalGroup membership) {
+        return membership.election().votes()
+                && membership.countVoters(Status.ALIVE)
+                        >= membership.election().configuration().quorum()
+                && membership.leaderlessNanos() < settings.formation().refoundNanos();
+    }
+
+    /** Replaces a group whose voters have left by a new one, in the same place in the tree. */
+    private void succeedIfDeserted() {
+        LocalGroup membership = groups.at(0);
+        if (membership == null || !membership.isDeserted() || local.lifecycle() != Lifecycle.READY) {
+            succession = null;
+            return;
+        }
+        if (succession == null || !succession.isOf(membership)) {
+            succession = new Succession(local, groups, membership);
+        }
+        if (succession.tick()) {
+            succession = null;
+            orphaned = false;
+            succeed(membership.group());
+        }
+    }
+
+    private void succeed(long deserted) {
+        Roster former = local.roster();
+        groups.absences().dissolved(deserted);
+        announceDeparture();
+        groups.leave();
+        long group = newGroup();
+        groups.tree(groups.tree().with(new Descriptor(group, 0, 0, 0, List.of(groups.self()))));
+        groups.enter(group, local.roster(), deserted, Configuration.founding(Ids.of(local.id()), local.id()));
+        local.observe(new TreeEvent.Regrouped(0, deserted, group));
+        former.forEach(member -> {
+            if (member.status() == Status.DEAD) {
+                local.claim(member);
+            }
+        });
+    }
+
+    /** Handles a join request of a member of this agent's own group. */
+    public void onJoinRequest(long member) {
+        if (succession != null) {
+            succession.onRequest(member);
         }
     }
 
@@ -209,8 +263,11 @@ public final class GroupMoves {
 
     /** Founds a group with this agent as its only member. */
     void found() {
-        long group = SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
-        groups.join(group, Configuration.founding(Ids.of(local.id())));
+        groups.join(newGroup(), Configuration.founding(Ids.of(local.id())));
+    }
+
+    private long newGroup() {
+        return SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
     }
 
     /** Records the group, and all that this agent knows of the tree, as lost. */
@@ -252,10 +309,12 @@ public final class GroupMoves {
 
     /** Joins the responder's group if this agent is orphaned. Returns whether it did. */
     public boolean joinIfOrphaned(DatagramReader datagram) {
-        if (!orphaned || datagram.group() == 0 || !listsMembers(datagram)) { // a flat agent has no group to offer
+        boolean moves = orphaned || (succession != null && succession.isFounder(datagram.sender()));
+        if (!moves || datagram.group() == 0 || !listsMembers(datagram)) { // a flat agent has no group to offer
             return false;
         }
         orphaned = false;
+        succession = null;
         groups.absences().depart();
         finder().remember(sampleContacts());
         announceDeparture();
@@ -279,10 +338,23 @@ public final class GroupMoves {
         return !finder().contacts().isEmpty();
     }
 
-    /** Notifies the leader and a few members that this agent has left. */
+    /**
+     * Notifies the leader and a few members that this agent has left. A group that is ending cannot be relied on for
+     * gossip, so all its members are notified. Those that seem dead may be paused, and read it later.
+     */
     private void announceDeparture() {
         LocalGroup membership = groups.at(0);
-        Contact leader = membership == null ? null : membership.leader();
+        if (membership == null
+                || !membership.isLed()
+                || local.roster().live() < settings.formation().groupMin()) {
+            local.roster().forEach(member -> {
+                if (member.id() != local.id() && member.status() != Status.LEFT) {
+                    announceDeparture(member.address());
+                }
+            });
+            return;
+        }
+        Contact leader = membership.leader();
         if (leader != null) {
             announceDeparture(leader.address());
         }

@@ -31,6 +31,8 @@ final class DescriptorFetch {
     private final RateLimit responses;
     /** The fingerprints in the leader's last index for which this agent has no descriptor. */
     private List<Long> awaited = List.of();
+    /** All fingerprints in that index. */
+    private List<Long> indexed = List.of();
     /** When an index last listed more groups than this agent knew. */
     private long incompleteNanos = Long.MIN_VALUE / 2;
 
@@ -49,6 +51,7 @@ final class DescriptorFetch {
      */
     void request(TreeMessage.Index index, List<Descriptor> held, List<Long> lacking, Reply leader) {
         awaited = List.copyOf(lacking);
+        indexed = index.fingerprints();
         Message.Extension request = TreeCodec.wrap(new TreeMessage.Lookup(index.level(), index.unit(), lacking));
         Contact peer = held.size() < PEERS_MIN || local.random().nextInt(LEADER_EVERY) == 0
                 ? null
@@ -102,6 +105,19 @@ final class DescriptorFetch {
                 directory = directory.with(groups.intern(group));
             }
         }
-        groups.tree(groups.tree().with(directory));
+        groups.tree(groups.tree().with(withoutUnlisted(directory)));
+    }
+
+    /** Applies the index once it is complete. Under churn no later one would arrive with nothing missing. */
+    private Directory withoutUnlisted(Directory directory) {
+        List<Descriptor> listed = new ArrayList<>();
+        for (int i = 0; directory.size() > indexed.size() && i < directory.size(); i++) {
+            if (indexed.contains(directory.at(i).fingerprint())) {
+                listed.add(directory.at(i));
+            }
+        }
+        return listed.isEmpty() || listed.size() < indexed.size()
+                ? directory
+                : Directory.of(directory.unit(), directory.level(), listed).withAbsent(directory.absent());
     }
 }

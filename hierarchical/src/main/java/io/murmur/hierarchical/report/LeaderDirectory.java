@@ -91,12 +91,12 @@ public final class LeaderDirectory {
     }
 
     /**
-     * Puts the elected leader first in a descriptor of an earlier term. A leaving agent does not report, so it receives
+     * Puts the elected leader first in a descriptor of an earlier term. A retired member does not report, so it receives
      * no descriptors, yet its successor asks it for the unit's leader. The leader's own descriptor supersedes this one.
      */
     void nameLeader(LocalGroup membership) {
         Descriptor known = groups.tree().unit(membership.level());
-        Contact leader = membership.leader();
+        Contact leader = membership.leads() ? groups.self() : membership.leader();
         long term = membership.election().term();
         if (known == null || leader == null || known.group() != membership.group() || known.term() >= term) {
             return;

@@ -52,16 +52,23 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
         List<Contact> known = witnesses(listed);
         int majority = (known.size() - 1) / 2 + 1;
         GroupPolls polls = groups.polls();
-        return polls.isOverdue(claim.claimant())
-                ? polls.count(claim, known) >= majority || outnumbers(claim, listed)
-                : polls.confirms(claim, known, majority);
+        if (polls.isOverdue(claim.claimant())) {
+            return polls.count(claim, known) >= majority || outnumbers(claim, listed);
+        }
+        // The nodes may all have left. The two polls then time out together, before the group does.
+        polls.confirms(rival(listed), known, known.size() / 2 + 1);
+        return polls.confirms(claim, known, majority);
+    }
+
+    private static GroupPolls.Claim rival(Descriptor listed) {
+        return new GroupPolls.Claim(listed.nodes().getFirst().id(), listed, null);
     }
 
     /** Returns whether more nodes confirm the claimant than the listed leader, which may have taken the id first. */
     private boolean outnumbers(GroupPolls.Claim claim, Descriptor listed) {
         List<Contact> known = witnesses(listed);
         GroupPolls polls = groups.polls();
-        GroupPolls.Claim rival = new GroupPolls.Claim(known.getFirst().id(), listed, null);
+        GroupPolls.Claim rival = rival(listed);
         return !polls.confirms(rival, known, known.size() / 2 + 1)
                 && polls.confirms(claim, witnesses(claim.group()), polls.count(rival, known) + 1)
                 && polls.isOverdue(rival.claimant());

@@ -182,6 +182,7 @@ public final class Reports {
         return !schedule.isDue(Long.hashCode(state ^ status))
                 && membership.digest() == TreeDigest.of(chain)
                 && groups.tree().replicatedLevel(0, local.id()) == 0
+                && groups.lost().isEmpty() // it must learn at once when a lost group is found
                 && legacy.isSettled();
     }
 
@@ -241,7 +242,8 @@ public final class Reports {
         }
         if (membership.leads()) {
             record(report, from);
-        } else if (local.lifecycle().leaving()) {
+        }
+        if (membership.isRetired()) {
             directories().leaderDirectory().nameLeader(membership);
         }
         directories().leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);

@@ -70,8 +70,10 @@ public final class LeaderDuties {
         }
         Descriptor above = groups.tree().unit(level + 1);
         LocalGroup up = groups.at(level + 1);
-        if (above != null && (up == null || up.isRetired() || up.group() != above.group())) {
+        if (above != null && (up == null || up.group() != above.group())) {
             groups.enterUnit(level + 1, above.group(), 0, founding(above));
+        } else if (above != null && up != null) {
+            up.reinstate();
         }
         if (membership.acts()) {
             reshape(membership);

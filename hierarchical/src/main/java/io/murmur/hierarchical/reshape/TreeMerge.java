@@ -285,8 +285,13 @@ public final class TreeMerge {
                     1,
                     List.of(groups.self())));
             contactNext(theirs);
-        } else if (discovery.response()) {
-            contactNext(theirs);
+        } else {
+            if (equal && fits && first) {
+                giveUp(top.level() + 1); // the other tree merges into this one
+            }
+            if (discovery.response()) {
+                contactNext(theirs);
+            }
         }
     }
 
@@ -318,10 +323,15 @@ public final class TreeMerge {
         return Math.max(groups.size(level), voters);
     }
 
-    /** Returns whether there is no parent unit, or it has been leaderless for the full orphan timeout. */
+    /** Returns whether there is no parent unit, or it has been out of reach for the full orphan timeout. */
     private boolean hasNoParent(LocalGroup top) {
         LocalGroup above = groups.at(top.level() + 1);
-        return above == null || above.leaderlessNanos() > settings.formation().orphanNanos();
+        long orphanNanos = settings.formation().orphanNanos();
+        // a new leader has only just entered the unit, but its group may have been cut off for long
+        return above == null
+                || above.leaderlessNanos() > orphanNanos
+                || (groups.isCutOffFor(orphanNanos)
+                        && above.silentNanos() > settings.formation().transitNanos());
     }
 
     /** Attaches this agent's subtree to the other tree's unit one level up. */

@@ -9,7 +9,8 @@ final class Backoff {
 
     /** Counts an interval without a response, and returns whether to send in it. */
     boolean attempt() {
-        return unanswered++ < PROMPT_ATTEMPTS || unanswered % LATER_EVERY == 0;
+        return unanswered++ < PROMPT_ATTEMPTS
+                || (unanswered < LATER_EVERY ? Integer.bitCount(unanswered) == 1 : unanswered % LATER_EVERY == 0);
     }
 
     /** Returns whether the prompt attempts have all gone unanswered. */

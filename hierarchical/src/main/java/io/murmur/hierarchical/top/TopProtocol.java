@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.top;
 
+import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
@@ -22,6 +23,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
@@ -264,8 +266,12 @@ public final class TopProtocol {
         return lost;
     }
 
-    /** Returns whether no unit depends on this leaving agent's vote any more. */
+    /** Returns whether no group or unit depends on this leaving agent's vote any more. */
     public boolean mayStop() {
+        LocalGroup own = groups.at(0);
+        if (own != null && isNeededIn(own)) {
+            return false;
+        }
         for (int level = 1; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership != null && membership.election().votes()) {
@@ -274,6 +280,13 @@ public final class TopProtocol {
         }
         return groups.heldSeats().stream()
                 .noneMatch(seat -> seat.isLed() && seat.election().votes());
+    }
+
+    /** A voter need not wait for its removal while the voters that stay are a quorum, with half the spare ones. */
+    private boolean isNeededIn(LocalGroup own) {
+        Configuration voters = own.election().configuration();
+        int needed = (voters.members().size() + voters.quorum()) / 2;
+        return local.peers() > 0 && own.election().votes() && (own.leads() || own.countVoters(Status.ALIVE) < needed);
     }
 
     /** Starts or continues to announce the groups that end with this agent's departure. */

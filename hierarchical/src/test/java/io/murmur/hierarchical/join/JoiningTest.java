@@ -74,10 +74,10 @@ class JoiningTest {
     }
 
     @Test
-    void membersOfLeaderlessGroupsMoveInOneDirectionOnly() {
+    void aLeaderlessGroupAdmitsNoMemberOfAnother() {
         Scene leaderless = Scene.orphan(UNIT_LEADER);
         assertEquals(
-                List.of(false, true, true, true),
+                List.of(false, false, true, true),
                 List.of(
                         admits(leaderless, GROUP - 1),
                         admits(leaderless, GROUP + 1),

@@ -102,6 +102,7 @@ public final class LeaderChecker {
         Long leader = leaders.get(stamp.term());
         if (leader != null && leader == node.id && before.stamp().term() == stamp.term()) {
             steps++;
+            leases.stepped(node, before);
             int holding = count(before.members(), before.stamp());
             require(holding >= before.quorum(), "only " + holding + " held " + before + " before " + next);
             require(intersect(before.electorate(), next.electorate()), "a step from " + before + " to " + next);

@@ -42,6 +42,11 @@ final class Leases {
                 new Hearer(member, heartbeat.term()), expiryNanos.getOrDefault(beat, Long.MIN_VALUE), Math::max);
     }
 
+    /** Records the configuration from which a leader steps, which it may do in the input that grants its lease. */
+    void stepped(Node leader, Configuration before) {
+        present.put(leader.id, before);
+    }
+
     boolean hasHeard(long member, long term, int round) {
         return hearings.contains(new Hearing(member, new Beat(term, round)));
     }

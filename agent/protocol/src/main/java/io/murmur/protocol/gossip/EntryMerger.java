@@ -247,6 +247,7 @@ public final class EntryMerger {
             return IgnoreReason.FORGED;
         }
         if (!gossip.extension().accepts(entry)) {
+            gossip.repair().onRefused();
             return IgnoreReason.OUT_OF_SCOPE;
         }
         if (gossip.watermarks().overtaken(entry, theirWatermark)) {

@@ -44,6 +44,9 @@ public final class Repair {
     /** A delta up to this size is pushed directly, because offering it would cost about as much. */
     private static final int PUSH_BYTES_MAX = 400;
 
+    /** The longest back-off after refused entries, in intervals. */
+    private static final int BACKOFF_INTERVALS_MAX = 10;
+
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Gossip gossip;
@@ -57,6 +60,11 @@ public final class Repair {
 
     private long intervalNanos = Long.MIN_VALUE;
     private int started;
+
+    /** The current back-off of the repair of group-scoped entries, and when it ends. */
+    private long backoffNanos;
+
+    private long resumeNanos = Long.MIN_VALUE / 2;
 
     Repair(Gossip gossip) {
         this.gossip = gossip;
@@ -80,6 +88,27 @@ public final class Repair {
             local.observe(new Event.RepairStarted(peer));
             reply.add(nodes(0, 0, reply.reach()));
         }
+    }
+
+    /**
+     * Backs off after this agent has refused a group-scoped entry. Members that disagree about their group accept
+     * different entries, and each repair would transfer the same ones again.
+     */
+    void onRefused() {
+        if (local.nowNanos() >= resumeNanos) {
+            long maxNanos = BACKOFF_INTERVALS_MAX * settings.intervalNanos();
+            backoffNanos = hasRefusedLately() ? Math.min(2 * backoffNanos, maxNanos) : settings.intervalNanos() / 4;
+            resumeNanos = local.nowNanos() + backoffNanos;
+        }
+    }
+
+    private boolean hasRefusedLately() {
+        return local.nowNanos() - resumeNanos < BACKOFF_INTERVALS_MAX * settings.intervalNanos();
+    }
+
+    /** Returns whether this agent asks for the entries below a path. */
+    private boolean solicits(Scope reach, long path) {
+        return (local.nowNanos() < resumeNanos ? Scope.SWARM : reach).covers(path);
     }
 
     /** Starts a trie comparison with a witness of a watermark. */
@@ -111,7 +140,7 @@ public final class Repair {
             int child = (first + i) % Children.COUNT;
             long path = childPath(message.depth(), message.path(), child);
             long theirs = message.children().at(child);
-            if (!reach.covers(path) || hashAt(depth, path) == theirs) {
+            if (!solicits(reach, path) || hashAt(depth, path) == theirs) {
                 continue;
             }
             if (theirs == 0 && !behind) {
@@ -151,7 +180,7 @@ public final class Repair {
         }
         pushAll(reply, missing, PUSHES_MAX);
         for (int i = 0; i < theirs.size(); i++) {
-            if (reach.covers(theirs.key(i))
+            if (solicits(reach, theirs.key(i))
                     && lacks(theirs.key(i), theirs.version(i), theirs.hash(i))
                     && !inFlight(theirs.version(i), reach)) {
                 requests().request(reply, theirs.key(i), theirs.version(i), 1);
@@ -239,7 +268,7 @@ public final class Repair {
     /** Returns whether nothing is pending or counted, so that a new instance would behave alike. */
     boolean isIdle() {
         boolean counts = started > 0 && local.nowNanos() - intervalNanos < settings.intervalNanos();
-        return requests == null && !counts;
+        return requests == null && !counts && !hasRefusedLately();
     }
 
     /**
