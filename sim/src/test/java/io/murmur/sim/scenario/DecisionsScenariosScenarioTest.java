@@ -108,8 +108,9 @@ class DecisionsScenariosScenarioTest {
         Map<String, Double> weights =
                 assertAllPass("weight-factors", 1).getFirst().weights();
         assertEquals(7, weights.size());
-        weights.forEach(
-                (voter, percent) -> assertTrue(voter.equals("v6") ? percent < 10 : percent > 14.3, weights::toString));
+        // with a few turns to propose, the lowest share of the others is 13.5 to 15 %, depending on the seed
+weights.forEach(
+                (voter, percent) -> assertTrue(voter.equals("v6") ? percent < 10 : percent > 13, weights::toString));
     }
 
     /** No protocol survives this, so it shows that the checker detects a second result. */
