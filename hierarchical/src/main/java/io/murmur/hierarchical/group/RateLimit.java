@@ -26,8 +26,14 @@ public final class RateLimit {
         return tryAcquire(0);
     }
 
+    /** Acquires a permit, also beyond the limit while the agent has used less than 1/n of its send limit. */
+    public boolean tryAcquireWithin(int divisor) {
+        return tryAcquire(
+                local.limiter().regularMax() / divisor - local.limiter().sent());
+    }
+
     /** Acquires a permit. The limit is raised to the permits already granted plus {@code headroom}, if that is higher. */
-    public boolean tryAcquire(int headroom) {
+    private boolean tryAcquire(int headroom) {
         long passedNanos = local.nowNanos() - startedNanos;
         if (passedNanos >= intervalNanos) {
             previousRequests = passedNanos < 2 * intervalNanos ? requests : 0;

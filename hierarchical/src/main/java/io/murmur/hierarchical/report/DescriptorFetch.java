@@ -19,7 +19,10 @@ import java.util.List;
  * other group leaders, and accepts those that match a fingerprint.
  */
 final class DescriptorFetch {
-    /** The maximum number of responses per interval. */
+    /** After a mass failure every node needs every descriptor, so directories may use 1/n of the send limit. */
+    static final int SPARE_DIVISOR = 8;
+
+    /** The number of responses per interval that are always allowed. */
     private static final int RESPONSES_MAX = 8;
     /** The agent queries other leaders only if it knows at least this many. */
     private static final int PEERS_MIN = 8;
@@ -83,7 +86,7 @@ final class DescriptorFetch {
                 wanted.add(directory.at(i));
             }
         }
-        for (int from = 0; from < wanted.size() && responses.tryAcquire(); ) {
+        for (int from = 0; from < wanted.size() && responses.tryAcquireWithin(SPARE_DIVISOR); ) {
             int count = TreeCodec.fitting(wanted, from);
             List<Descriptor> some = wanted.subList(from, from + count);
             reply.add(TreeCodec.wrap(new TreeMessage.Listing(lookup.level(), lookup.unit(), some)));

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * reports of its groups, and responds to each report with what the member lacks.
  */
 public final class LeaderDirectory {
-    /** The maximum number of members that are sent indexes per interval. */
+    /** The number of members per interval that can always be sent indexes. */
     private static final int INDEXES_MAX = 6;
 
     private final AgentContext local;
@@ -243,13 +243,12 @@ public final class LeaderDirectory {
      */
     void respond(LocalGroup membership, TreeMessage.Report report, long member, int reach, boolean whole, Reply reply) {
         if (report.chain() != groups.tree().chainDigest(membership.level(), reach, whole)) {
-            if (chains.tryAcquire(
-                    local.limiter().regularMax() / 2 - local.limiter().sent())) {
+            if (chains.tryAcquireWithin(2)) {
                 directories.above(membership.level(), reach, whole).forEach(reply::add);
             }
         }
         if (report.directories() != groups.tree().replicatedDigest(membership.level(), member)) {
-            if (indexes.tryAcquire()) {
+            if (indexes.tryAcquireWithin(DescriptorFetch.SPARE_DIVISOR)) {
                 sendIndexes(membership.level(), member, reply);
             }
         }
