@@ -111,7 +111,7 @@ final class ElectionContext {
 
     /** Returns the priority that others see. A member that should not lead is the last choice as a successor. */
     int priority() {
-        return standby || leaving ? 0 : priority;
+        return standby || leaving ? 0 : priority > 1 && host.isNewcomer() ? priority - 1 : priority;
     }
 
     long term() {

@@ -95,6 +95,11 @@ public interface ElectionHost {
         return false;
     }
 
+    /** Returns whether this member has yet to learn what a leader needs. Its equals are then better successors. */
+    default boolean isNewcomer() {
+        return false;
+    }
+
     /** Emits an event to observers. */
     void observe(ElectionEvent event);
 }

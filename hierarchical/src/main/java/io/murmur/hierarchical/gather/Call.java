@@ -64,6 +64,10 @@ final class Call {
         return share;
     }
 
+    int bytes() {
+        return bytes;
+    }
+
     long dueNanos() {
         return dueNanos;
     }

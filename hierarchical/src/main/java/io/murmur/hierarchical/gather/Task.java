@@ -63,7 +63,10 @@ final class Task<A> {
         Directory directory = tree.directory(level);
         return level == 0
                 ? unit.group() == context.local().group()
-                : directory != null && directory.unit() == unit.group() && directory.size() > 0;
+                : directory != null
+                        && directory.unit() == unit.group()
+                        && directory.size() > 0
+                        && share.children().stream().allMatch(child -> directory.find(child) != null);
     }
 
     /**
@@ -243,20 +246,34 @@ final class Task<A> {
     long advance() {
         boolean late = context.local().nowNanos() >= deadlineNanos;
         long dueNanos = deadlineNanos;
-        for (Iterator<Call> open = calls.iterator(); open.hasNext(); ) {
-            Call call = open.next();
+        for (int i = 0; i < calls.size(); i++) {
+            Call call = calls.get(i);
             if (!late) {
                 call.send(query, deadlineNanos);
             }
             if (late || call.hasFailed()) {
-                open.remove();
+                calls.remove(i--);
                 throttled |= call.isBusy();
-                coverage = coverage.plus(call.share().unanswered());
+                onFailure(call, late);
             } else {
                 dueNanos = Math.min(dueNanos, call.dueNanos());
             }
         }
         return dueNanos;
+    }
+
+    /** If no relay covers a list of groups, as while their directories are out of date, this agent asks each itself. */
+    private void onFailure(Call call, boolean late) {
+        Share share = call.share();
+        if (late || call.isBusy() || share.level() == 0 || share.children().isEmpty() || !canCover(context, share)) {
+            coverage = coverage.plus(share.unanswered());
+            return;
+        }
+        int bytes = allowance(call.bytes(), 1, share.children().size(), share.level() == 1);
+        for (long id : share.children()) {
+            Child child = child(share.level(), id);
+            call(new Share(share.level() - 1, id, List.of()), child == null ? List.of() : child.nodes, bytes);
+        }
     }
 
     boolean isDone() {

@@ -395,6 +395,11 @@ public final class LocalGroup implements ElectionHost {
     }
 
     @Override
+    public boolean isNewcomer() {
+        return groups.mayBeDetached();
+    }
+
+    @Override
     public boolean extendsLeases() {
         return !groups.hasOlderMembers();
     }
@@ -463,6 +468,8 @@ public final class LocalGroup implements ElectionHost {
             wonNanos = local.nowNanos();
             proven = null;
             digest = TreeDigest.NONE;
+        } else if (level == 0 && event instanceof ElectionEvent.Voted) {
+            confirmLeader(); // a candidate has reached a quorum in its pre-vote
         } else if (event instanceof ElectionEvent.SteppedDown) {
             lastLedNanos = local.nowNanos(); // nothing else records that time while this agent leads
         }

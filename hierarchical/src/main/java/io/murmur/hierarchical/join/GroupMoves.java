@@ -194,11 +194,15 @@ public final class GroupMoves {
         succeedIfDeserted();
     }
 
-    /** Returns whether a quorum is alive, so that moving would only cost the group its voters. The wait is bounded. */
+    /**
+     * Returns whether a quorum is alive, so that moving would only cost the group its voters. Few survivors are slow to
+     * notice that all others are dead, so elections must also be taking place.
+     */
     private boolean mayElect(LocalGroup membership) {
         return membership.election().votes()
                 && membership.countVoters(Status.ALIVE)
                         >= membership.election().configuration().quorum()
+                && membership.silentNanos() < 2 * settings.formation().orphanNanos()
                 && membership.leaderlessNanos() < settings.formation().refoundNanos();
     }
 

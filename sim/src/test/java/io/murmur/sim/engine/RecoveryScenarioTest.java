@@ -1,9 +1,11 @@
 package io.murmur.sim.engine;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.ZoneRange;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,12 +34,27 @@ class RecoveryScenarioTest {
             long group = tree.hierarchy(mover).persistedGroup();
             tree.cut(new Cut.Off(new ZoneRange(200, mover)));
 
-            tree.run(30);
+            tree.run(35);
 
             assertTrue(tree.hierarchy(mover).persistedGroup() != group, tree::describe);
             assertTrue(tree.lost(mover).contains(group) && tree.lost(0).contains(group), tree::describe);
             tree.heal();
             assertTrue(tree.await(RECOVERY_SECONDS, () -> tree.isOne() && tree.allKnowAsLost(Set.of())));
+        }
+    }
+
+    @Test
+    void agentsThatWerePausedStayInTheirGroup() {
+        try (SmallTree tree = SmallTree.grown(1, 30, 0, 12, false, EventSink.none())) {
+            Map<Long, List<Integer>> before = tree.groups();
+            List<Integer> paused = List.copyOf(before.values()).getLast();
+            paused.forEach(index -> tree.swarm.pause(index, false));
+            tree.run(20);
+            paused.forEach(index -> tree.swarm.resume(index, 20_000_000_000L));
+            tree.run(RECOVERY_SECONDS);
+
+            assertEquals(before, tree.groups());
+            assertTrue(tree.isHealthy(), tree::describe);
         }
     }
 }
