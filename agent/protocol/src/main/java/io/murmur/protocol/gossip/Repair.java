@@ -77,7 +77,7 @@ public final class Repair {
 
     /** Starts a trie comparison with a peer, subject to the per-interval limit. */
     void start(Reply reply, long peer) {
-        if (gossip.full()) {
+        if (gossip.full() || (reply.reach() == Scope.GROUP && local.nowNanos() < resumeNanos)) {
             return;
         }
         if (intervalNanos == Long.MIN_VALUE || local.nowNanos() - intervalNanos >= settings.intervalNanos()) {
