@@ -136,7 +136,7 @@ public final class TreeMerge {
 
     /** Returns the addresses of agents that may be on the other side of a partition. */
     private List<Address> missed() {
-        List<Address> missed = new ArrayList<>(seeds);
+        List<Address> missed = new ArrayList<>(outside(local, seeds));
         local.roster().forEach(member -> {
             if (!member.status().live()) {
                 missed.add(member.address());
@@ -149,6 +149,15 @@ public final class TreeMerge {
             }
         }
         return missed;
+    }
+
+    /** Returns the seeds that are not live members of an agent's group. After a restart, most seeds are. */
+    public static List<Address> outside(AgentContext local, List<Address> seeds) {
+        return seeds.stream()
+                .filter(seed -> !local.roster()
+                        .any(member ->
+                                member.status().live() && member.address().equals(seed)))
+                .toList();
     }
 
     private void addLostNode(Contact node, boolean first) {

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.top;
 
 import io.murmur.hierarchical.group.FormationSettings;
+import io.murmur.hierarchical.reshape.TreeMerge;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
@@ -41,10 +42,9 @@ public final class SeedHints {
         if (local.random().nextDouble() * agentsMin >= 1) {
             return;
         }
-        Address seed = seeds.get(local.random().nextInt(seeds.size()));
-        if (!local.roster()
-                .any(member -> member.status().live() && member.address().equals(seed))) {
-            send(local, leader, seed);
+        List<Address> outside = TreeMerge.outside(local, seeds);
+        if (!outside.isEmpty()) {
+            send(local, leader, outside.get(local.random().nextInt(outside.size())));
         }
     }
 
