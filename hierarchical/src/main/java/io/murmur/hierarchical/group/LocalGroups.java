@@ -62,8 +62,12 @@ public final class LocalGroups extends TreeKnowledge {
 
     /** Returns whether a lost group, or an unaccounted member of a former one, may still return. */
     public boolean hasMissing() {
+        return hasLostGroups() || hasUnaccountedMembers();
+    }
+
+    public boolean hasLostGroups() {
         LostGroups losses = losses();
-        return (losses != null && losses.count() > 0) || hasUnaccountedMembers();
+        return losses != null && losses.count() > 0;
     }
 
     /**

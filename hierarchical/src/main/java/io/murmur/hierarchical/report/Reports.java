@@ -182,7 +182,7 @@ public final class Reports {
         return !schedule.isDue(Long.hashCode(state ^ status))
                 && membership.digest() == TreeDigest.of(chain)
                 && groups.tree().replicatedLevel(0, local.id()) == 0
-                && groups.lost().isEmpty() // it must learn at once when a lost group is found
+                && !groups.hasLostGroups() // it must learn at once when a lost group is found
                 && legacy.isSettled();
     }
 
