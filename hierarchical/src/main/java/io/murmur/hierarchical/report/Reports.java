@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.report;
 
+import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.KnownTerm;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
@@ -208,7 +209,11 @@ public final class Reports {
         Contact leader = membership.leader();
         boolean late =
                 membership.leaderlessNanos() > 2 * groups.settings().formation().reportNanos();
-        if (!late && (leader != null || membership.election().votes())) {
+        // a unit has probably removed a member that returns with an old configuration
+        boolean returns = membership.level() > 0
+                && membership.election().term() > 0
+                && membership.election().lastLeader() == HardState.NO_MEMBER;
+        if (!late && (leader != null || (membership.election().votes() && !returns))) {
             return leader;
         }
         Contact named = named(membership.level(), late);
