@@ -396,7 +396,8 @@ public final class LocalGroup implements ElectionHost {
 
     @Override
     public boolean isNewcomer() {
-        return groups.mayBeDetached();
+        return groups.mayBeDetached()
+                || (level == 0 && isYoungerThan(groups.settings().formation().vanishedNanos()));
     }
 
     @Override
