@@ -53,9 +53,9 @@ class Extremes:
         self.log_sizes = {jvm.log: jvm.log.stat().st_size for jvm in fleet.jvms}
 
     def deaths_logged(self) -> int:
-        """Counts lines. They also show a death that is refuted between two samples."""
+        """Counts lines. They also show a death that is refuted between two samples. A refused report is none."""
         logs = (log.read_bytes()[size:] for log, size in self.log_sizes.items())
-        return sum(len(re.findall(rb" (?:is|are) dead\b", log)) for log in logs)
+        return sum(len(re.findall(rb" (?:is|are) dead\b(?! or has left)", log)) for log in logs)
 
 
 class Monitor:

@@ -53,16 +53,16 @@ final class QuietAllocationTest {
                 Map.of("reportNanos", 100 * SECOND, "vanishedNanos", 500 * SECOND, "orphanNanos", 1_000 * SECOND);
         Plan plan = treeAtRest(tree.with(with(tree.formation(), rare)));
 
-        assertAllocates(580, plan, counters -> counters.sent(Family.ELECTION) / 2, 2);
+        // A datagram is counted by its first message, and a heartbeat follows the digest of the tree.
+        assertAllocates(640, plan, counters -> (counters.sent(Family.ELECTION) + counters.sent(Family.LEGACY)) / 2, 2);
     }
 
+    /** Reports cannot be isolated: heartbeats decide whether they are skipped. So every activity keeps its rate here. */
     @Test
-    void aReportThatChangesNothing() {
-        Map<String, Long> rare = Map.of("heartbeatNanos", 20 * SECOND, "leaseNanos", 60 * SECOND);
-        Plan plan = treeAtRest(with(tree, Map.of("election", with(tree.election(), rare))));
+    void aDatagramOfATreeAtRest() {
+        Plan plan = plan(scenario.settings(), tree).withStart(Plan.Start.AT_REST);
 
-        // A datagram is counted by its first message, and most reports follow one of the legacy detector.
-        assertAllocates(950, plan, counters -> counters.sent(Family.TREE) + counters.sent(Family.LEGACY), 1);
+        assertAllocates(450, plan, SwarmCounters::sent, 1);
     }
 
     /** Asserts the mean bytes of an operation, and that the operations account for most datagrams. */
