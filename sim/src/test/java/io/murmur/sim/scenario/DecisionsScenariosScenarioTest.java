@@ -109,7 +109,7 @@ class DecisionsScenariosScenarioTest {
                 assertAllPass("weight-factors", 1).getFirst().weights();
         assertEquals(7, weights.size());
         // with a few turns to propose, the lowest share of the others is 13.5 to 15 %, depending on the seed
-weights.forEach(
+        weights.forEach(
                 (voter, percent) -> assertTrue(voter.equals("v6") ? percent < 10 : percent > 13, weights::toString));
     }
 
