@@ -8,6 +8,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,9 @@ final class ProvenMembers {
     private @Nullable Roster roster;
 
     private Ids ids = Ids.NONE;
+
+    /** The members that the last requests went to. */
+    private Set<Long> requested = Set.of();
 
     /** Starts with the voters, which an earlier leader has admitted. */
     ProvenMembers(AgentContext local, Ids voters) {
@@ -58,13 +62,22 @@ final class ProvenMembers {
         return ids;
     }
 
-    /** Sends requests to some of the other live members. */
+    /**
+     * Sends requests to some of the other live members, and probes those that ignored the last one. Invented members
+     * can outnumber the real ones, whose regular probes would then take minutes to reach them all.
+     */
     void request() {
         update();
         int first = unproven.size() > REQUESTS_MAX ? local.random().nextInt(unproven.size()) : 0;
+        Set<Long> last = requested;
+        requested = unproven.isEmpty() ? Set.of() : new HashSet<>();
         for (int i = 0; i < Math.min(unproven.size(), REQUESTS_MAX); i++) {
             Member member = unproven.get((first + i) % unproven.size());
             local.send(member.address(), TreeCodec.wrap(new TreeMessage.GroupRequest(local.group())));
+            requested.add(member.id());
+            if (last.contains(member.id())) {
+                local.probe(member.id());
+            }
         }
     }
 

@@ -1,0 +1,51 @@
+package io.murmur.sim.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.sim.run.Options;
+import io.murmur.sim.run.Progress;
+import io.murmur.sim.run.Simulation;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No answer counts a member beyond the failure detector's bound, however many are dead or never existed. */
+class DetectionPaceScenarioTest {
+    @ParameterizedTest
+    @ValueSource(longs = {175, 1, 2})
+    void inventedMembersOutnumberTheRealOnes(long seed) {
+        assertHolds(seed, """
+                agents: 20
+                bootstrap: seeds
+                settings: {pairKeys: true, groupMax: 8}
+                roundsMax: 700
+                faults: [{kind: lie, from: 219, to: 319, count: 1, behaviour: inventing}]
+                operations: [{kind: members, at: 570, expect: {exact: true}}]
+                """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {7101, 1, 2})
+    void aTenthIsReplacedEveryThreeSeconds(long seed) {
+        assertHolds(seed, """
+                agents: 40
+                roundsMax: 715
+                faults:
+                  - {kind: crash, at: 10, count: 4, every: 15, times: 45}
+                  - {kind: join, from: 12, perRound: 4, every: 15, times: 45}
+                operations: [{kind: members, at: [120, 220, 320, 420, 520, 620, 670]}]
+                """);
+    }
+
+    private static void assertHolds(long seed, String keys) {
+        Scenario scenario =
+                ScenarioReader.parse("pace", "pace.yaml", """
+                topology: hierarchical
+                fanout: 0
+                workload: {perRound: 0}
+                """ + keys).withSeed(seed);
+        Options options = new Options(1, 1, 0, Options.End.HELD);
+
+        assertEquals(List.of(), Simulation.run(scenario, options, Progress.NONE).violations());
+    }
+}
