@@ -89,7 +89,7 @@ public final class Summaries {
                 0,
                 own.root(),
                 Math.min(live, reported.holders()),
-                reported.loads(),
+                Math.min(Summary.LOAD_MAX * live, reported.loads()), // a leader that is leaving is not live
                 reported.asOfMillis(),
                 reported.absent() || local.roster().dead() > 0);
     }

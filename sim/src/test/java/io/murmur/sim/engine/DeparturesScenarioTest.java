@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +26,32 @@ class DeparturesScenarioTest {
         try (Departures run = new Departures(1, 150, 0, 64, pairKeys, EventSink.none())) {
             run.stop(run.pick(135));
             assertHarmless(run);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4, 11, 13, 14})
+    void agentsThatLeaveAMomentApartHandOver(long seed) {
+        try (Departures run = new Departures(seed, 12, 0, 6, false, EventSink.none())) {
+            List<Integer> leaving = run.pick(10);
+            leaving.subList(0, 5).forEach(run.tree::leave);
+            run.tree.advance();
+            run.stop(leaving);
+            assertHarmless(run);
+        }
+    }
+
+    @Test
+    void aWholeGroupStopsWithoutWaitingForASuccessor() {
+        try (Departures run = new Departures(1, 12, 0, 128, false, EventSink.none())) {
+            List<Integer> leaving = run.pick(12);
+            leaving.subList(0, 6).forEach(run.tree::leave);
+            run.tree.advance();
+            leaving.subList(6, 12).forEach(run.tree::leave);
+            run.tree.run(1);
+
+            assertEquals(
+                    List.of(), leaving.stream().filter(run.tree.swarm::running).toList());
         }
     }
 

@@ -103,6 +103,13 @@ final class DepartedMembers {
         return dead;
     }
 
+    /** Returns whether a member has left so recently that it may still be handing over. */
+    boolean mayBeLeaving(Member member) {
+        long sinceMillis = local.nowMillis() - RECENT_MILLIS;
+        return member.status() == Status.LEFT
+                && all.stream().anyMatch(gone -> gone.id == member.id() && gone.sinceMillis > sinceMillis);
+    }
+
     private @Nullable Member dead(Gone gone) {
         Member member = local.roster().find(gone.id);
         return member != null && member.status() == Status.DEAD ? member : null;

@@ -506,7 +506,8 @@ public final class Membership implements Piggyback {
         claims.add(gone, local.id());
         if (local.group() != 0) { // a claim at first hand needs neither a check nor gossip
             local.roster().forEach(peer -> {
-                if (peer.status().live()) {
+                // one that is leaving too would wait for this agent's vote, and declare it dead
+                if (peer.id() != local.id() && (peer.status().live() || discovery.mayBeLeaving(peer))) {
                     local.send(peer.address(), new Message.Known(gone));
                 }
             });

@@ -143,6 +143,10 @@ public final class SwarmDiscovery {
         }
     }
 
+    boolean mayBeLeaving(Member member) {
+        return departed != null && departed.mayBeLeaving(member);
+    }
+
     /** A dead member has turned up in another group. Others probably returned with it, so the next attempt is soon. */
     void onDeadFound() {
         if (local.lifecycle() == Lifecycle.READY && local.roster().dead() > 0) {

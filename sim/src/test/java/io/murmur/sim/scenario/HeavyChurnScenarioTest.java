@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No answer counts a member beyond the failure detector's bound, however many are dead or never existed. */
-class DetectionPaceScenarioTest {
+/** The invariants hold however many members crash, leave or never existed. */
+class HeavyChurnScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {175, 1, 2})
     void inventedMembersOutnumberTheRealOnes(long seed) {
@@ -34,6 +34,21 @@ class DetectionPaceScenarioTest {
                   - {kind: crash, at: 10, count: 4, every: 15, times: 45}
                   - {kind: join, from: 12, perRound: 4, every: 15, times: 45}
                 operations: [{kind: members, at: [120, 220, 320, 420, 520, 620, 670]}]
+                """);
+    }
+
+    /** The last member of a group leads it while it leaves, and then summarises no live member. */
+    @ParameterizedTest
+    @ValueSource(longs = 3)
+    void mostLeaveAndReturn(long seed) {
+        assertHolds(seed, """
+                agents: 120
+                timing: network
+                network: {latency: {kind: constant, millis: 1}}
+                settings: {groupMax: 12}
+                roundsMax: 500
+                faults: [{kind: leave, at: 20, share: 0.7}, {kind: restart, at: 200, kept: true}]
+                expectations: {noLiveDeclaredDead: true, oneTreeWithinRounds: 100}
                 """);
     }
 
