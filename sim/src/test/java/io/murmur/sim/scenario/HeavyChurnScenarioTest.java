@@ -16,6 +16,8 @@ class HeavyChurnScenarioTest {
     void inventedMembersOutnumberTheRealOnes(long seed) {
         assertHolds(seed, """
                 agents: 20
+                fanout: 0
+                workload: {perRound: 0}
                 bootstrap: seeds
                 settings: {pairKeys: true, groupMax: 8}
                 roundsMax: 700
@@ -29,6 +31,8 @@ class HeavyChurnScenarioTest {
     void aTenthIsReplacedEveryThreeSeconds(long seed) {
         assertHolds(seed, """
                 agents: 40
+                fanout: 0
+                workload: {perRound: 0}
                 roundsMax: 715
                 faults:
                   - {kind: crash, at: 10, count: 4, every: 15, times: 45}
@@ -39,10 +43,11 @@ class HeavyChurnScenarioTest {
 
     /** The last member of a group leads it while it leaves, and then summarises no live member. */
     @ParameterizedTest
-    @ValueSource(longs = 3)
+    @ValueSource(longs = {3, 4, 5})
     void mostLeaveAndReturn(long seed) {
         assertHolds(seed, """
                 agents: 120
+                workload: {from: 5, to: 6, perRound: 1}
                 timing: network
                 network: {latency: {kind: constant, millis: 1}}
                 settings: {groupMax: 12}
@@ -53,12 +58,8 @@ class HeavyChurnScenarioTest {
     }
 
     private static void assertHolds(long seed, String keys) {
-        Scenario scenario =
-                ScenarioReader.parse("pace", "pace.yaml", """
-                topology: hierarchical
-                fanout: 0
-                workload: {perRound: 0}
-                """ + keys).withSeed(seed);
+        Scenario scenario = ScenarioReader.parse("pace", "pace.yaml", "topology: hierarchical\n" + keys)
+                .withSeed(seed);
         Options options = new Options(1, 1, 0, Options.End.HELD);
 
         assertEquals(List.of(), Simulation.run(scenario, options, Progress.NONE).violations());
