@@ -53,14 +53,13 @@ class HeavyChurnScenarioTest {
                 settings: {groupMax: 12}
                 roundsMax: 500
                 faults: [{kind: leave, at: 20, share: 0.7}, {kind: restart, at: 200, kept: true}]
-                expectations: {noLiveDeclaredDead: true, oneTreeWithinRounds: 100}
+                expectations: {noLiveDeclaredDead: true, oneTreeWithinRounds: 100, recoveredWithinRounds: 100}
                 """);
     }
 
     private static void assertHolds(long seed, String keys) {
-        Scenario scenario = ScenarioReader.parse("pace", "pace.yaml", "topology: hierarchical\n" + keys)
-                .withSeed(seed);
-        Options options = new Options(1, 1, 0, Options.End.HELD);
+        Scenario scenario = ScenarioReader.parse("churn", "churn.yaml", "topology: hierarchical\n" + keys);
+        Options options = new Options(seed, 1, 0, Options.End.HELD);
 
         assertEquals(List.of(), Simulation.run(scenario, options, Progress.NONE).violations());
     }

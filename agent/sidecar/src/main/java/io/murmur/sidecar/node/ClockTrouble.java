@@ -8,6 +8,8 @@ import java.util.Locale;
 
 /** Raises {@link Trouble#CLOCK} while the agent's clock is skewed too far from those of the other members. */
 record ClockTrouble(Troubles troubles) implements Observer {
+    /** A delayed datagram makes its sender's clock appear behind, never ahead. */
+    private static final String DELAY = ". If they agree, the network delays datagrams that long";
 
     @Override
     public void event(Event event) {
@@ -18,7 +20,8 @@ record ClockTrouble(Troubles troubles) implements Observer {
                 troubles.raise(
                         Trouble.CLOCK,
                         "this machine's clock is " + seconds + " " + direction
-                                + " those of the other members: synchronise the clocks with NTP");
+                                + " those of the other members: synchronise the clocks with NTP"
+                                + (nanos > 0 ? DELAY : ""));
             } else if (change == ClockChange.AGREES) {
                 troubles.clear(Trouble.CLOCK, "this machine's clock agrees with those of the other members again");
             }

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 
 class ClockTroubleTest {
     @Test
-    void aClockThatAppearsAheadMayBeOverload() {
+    void aClockThatAppearsAheadMayBeNetworkDelay() {
         Troubles troubles = new Troubles();
         new ClockTrouble(troubles).event(new ClockChanged(ClockChange.DIFFERS, 8_000_000_000L));
 
         String reason = troubles.reason(Trouble.CLOCK);
-        assertTrue(reason.contains("8.0 s ahead of") && reason.contains("overload"), reason);
+        assertTrue(reason.contains("8.0 s ahead of") && reason.contains("network"), reason);
     }
 
     @Test
