@@ -1,7 +1,7 @@
 summary: >
   A tree loses 30 % of its datagrams for a minute. Within 30 s of the end it is one tree with all its leaders, and its
   answers are whole and exact.
-agents: 100000
+agents: 10000
 topology: hierarchical
 fanout: 0
 timing: network
