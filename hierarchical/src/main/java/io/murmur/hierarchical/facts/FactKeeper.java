@@ -83,7 +83,11 @@ public final class FactKeeper {
     }
 
     /** Schedules the deletion of a fact that only an earlier run of this agent has written. */
+    @SuppressWarnings("ReferenceEquality") // rosters are immutable
     public void onApplied(Entry fact) {
+        if (swept != local.roster()) {
+            swept = null; // a split may restore the swept roster before the next tick
+        }
         if (fact.owner() == local.id()
                 && isFact(fact)
                 && !fact.isTombstone()

@@ -6,6 +6,7 @@ import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,6 +55,20 @@ class HeavyChurnScenarioTest {
                 roundsMax: 500
                 faults: [{kind: leave, at: 20, share: 0.7}, {kind: restart, at: 200, kept: true}]
                 expectations: {noLiveDeclaredDead: true, oneTreeWithinRounds: 100, recoveredWithinRounds: 100}
+                """);
+    }
+
+    /** Members join and are split off again between two sweeps of foreign facts, which restores the swept roster. */
+    @Test
+    void noFactOutlivesABriefMembership() {
+        assertHolds(207, """
+                agents: 117
+                fanout: 0
+                bootstrap: seeds
+                settings: {groupMax: 8}
+                facts: {tags: 1, tagValues: 3, services: 4, readings: 1}
+                roundsMax: 300
+                workload: {from: 228}
                 """);
     }
 
