@@ -8,7 +8,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +31,7 @@ final class ProvenMembers {
     private Ids ids = Ids.NONE;
 
     /** The members that the last requests went to. */
-    private Set<Long> requested = Set.of();
+    private Ids requested = Ids.NONE;
 
     /** Starts with the voters, which an earlier leader has admitted. */
     ProvenMembers(AgentContext local, Ids voters) {
@@ -69,16 +68,16 @@ final class ProvenMembers {
     void request() {
         update();
         int first = unproven.size() > REQUESTS_MAX ? local.random().nextInt(unproven.size()) : 0;
-        Set<Long> last = requested;
-        requested = unproven.isEmpty() ? Set.of() : new HashSet<>();
-        for (int i = 0; i < Math.min(unproven.size(), REQUESTS_MAX); i++) {
+        long[] targets = new long[Math.min(unproven.size(), REQUESTS_MAX)];
+        for (int i = 0; i < targets.length; i++) {
             Member member = unproven.get((first + i) % unproven.size());
             local.send(member.address(), TreeCodec.wrap(new TreeMessage.GroupRequest(local.group())));
-            requested.add(member.id());
-            if (last.contains(member.id())) {
+            targets[i] = member.id();
+            if (requested.contains(member.id())) {
                 local.probe(member.id());
             }
         }
+        requested = Ids.of(targets);
     }
 
     @SuppressWarnings("ReferenceEquality") // rosters are immutable
