@@ -6,6 +6,7 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Slice;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,11 @@ final class HeartbeatRounds {
     HeartbeatRound find(int ofCount) {
         HeartbeatRound round = rounds[Math.floorMod(ofCount, RETAINED)];
         return round != null && round.count == ofCount ? round : null;
+    }
+
+    /** Returns the current round. One must have started. */
+    HeartbeatRound latest() {
+        return Objects.requireNonNull(find(count));
     }
 
     /** Sends a heartbeat to every member, directly or through relays. */

@@ -56,15 +56,15 @@ final class Leader implements Role {
 
     /** A relayed vote takes three hops, and the acknowledgement of a relayed heartbeat four. */
     Leader(ElectionContext context, Poll votes, long voteNanos) {
-        this(context, votes.granted(), votes.relays(), voteNanos * 4 / 3);
+        this(context, votes.granted(), votes.relays(), voteNanos * 4 / 3, votes.hasRetried());
     }
 
-    private Leader(ElectionContext context, Ids voters, Ids relays, long delayNanos) {
+    private Leader(ElectionContext context, Ids voters, Ids relays, long delayNanos, boolean lossy) {
         this.context = context;
         this.term = context.term();
         this.electedNanos = context.nowNanos;
         this.followers = new FollowerTracker(context.id);
-        this.lease = new LeaderLease(context, delayNanos);
+        this.lease = new LeaderLease(context, delayNanos, lossy);
         followers.setMembers(context.configuration().members());
         followers.elected(voters, relays);
         this.rounds = new HeartbeatRounds(context, followers);
@@ -72,7 +72,7 @@ final class Leader implements Role {
 
     /** Returns the leader of an {@link ElectedTerm}, to which every follower has just granted a lease. */
     static Leader leased(ElectionContext context) {
-        Leader leader = new Leader(context, context.configuration().members(), Ids.NONE, 0);
+        Leader leader = new Leader(context, context.configuration().members(), Ids.NONE, 0, false);
         int number = context.configuration().stamp().number();
         leader.followers.all().forEach(follower -> follower.acknowledged(context.nowNanos, number, context.priority()));
         leader.lease.assume();
@@ -133,7 +133,11 @@ final class Leader implements Role {
             sendHeartbeats();
         } else {
             if (context.nowNanos >= relayDeadlineNanos) {
+                if (!lease.covers(rounds.latest())) {
+                    lease.onTimeout();
+                }
                 rounds.replaceRelays();
+
                 relayDeadlineNanos = nextHeartbeatNanos;
             }
             notifyRemoved();

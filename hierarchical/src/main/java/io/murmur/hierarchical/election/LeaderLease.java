@@ -2,7 +2,7 @@ package io.murmur.hierarchical.election;
 
 /**
  * The time for which a leader may act. It counts from the start of the latest round that a quorum acknowledged, and is
- * shortened for clock drift. If acknowledgements are too slow to renew it in time, the leader requests longer leases.
+ * shortened for clock drift. If acknowledgements are slow or get lost, the leader requests longer leases.
  *
  * <p>A later round never ends earlier, so a member that acknowledges it has granted all that the earlier ones promise.
  */
@@ -12,7 +12,12 @@ final class LeaderLease {
 
     private static final int DECAY_DIVISOR = 4;
 
+    /** After a round has timed out, leases have the maximum length for this many heartbeat intervals. */
+    private static final int LOSS_ROUNDS = 10;
+
     private final ElectionContext context;
+
+    private long lossUntilNanos = Long.MIN_VALUE;
 
     /** Whether a quorum has granted a lease in this term. */
     private boolean granted;
@@ -29,15 +34,28 @@ final class LeaderLease {
     private long delayNanos;
 
     /** @param delayNanos the expected time until a quorum acknowledges a round */
-    LeaderLease(ElectionContext context, long delayNanos) {
+    LeaderLease(ElectionContext context, long delayNanos, boolean lossy) {
         this.context = context;
         this.delayNanos = delayNanos;
+        if (lossy) {
+            onTimeout();
+        }
+
         this.expiryNanos = context.nowNanos + context.settings.actingNanos(nanos());
     }
 
-    /** Returns the length of the lease that suits the current delay. */
+    /** Records that a quorum did not respond in time. A longer lease spans more rounds, and costs no datagram. */
+    void onTimeout() {
+        lossUntilNanos = context.nowNanos + LOSS_ROUNDS * context.settings.heartbeatNanos();
+    }
+
+    /** Returns the length of the lease that suits the current delay and loss. */
     long nanos() {
         ElectionSettings settings = context.settings;
+        if (context.nowNanos < lossUntilNanos && context.host.extendsLeases()) {
+            return settings.leaseNanosMax();
+        }
+
         long neededNanos = settings.heartbeatNanos() + delayNanos;
         boolean suffices = neededNanos + settings.heartbeatNanos() / MARGIN_DIVISOR <= settings.actingNanos();
         return suffices || !context.host.extendsLeases()

@@ -11,12 +11,13 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * Sends a pre-vote or vote request to the voters, and counts each grant once. Retries once, to the members that have
- * not responded. In a large group the request goes through relays, and the retry through different ones, because any
+ * Sends a pre-vote or vote request to the voters, and counts each grant once. Retries to the members that have not
+ * responded: once, and again while that brings new grants. In a large group the request goes through relays, and the retry through different ones, because any
  * relay may be dead.
  */
 final class Poll {
-    private static final int ATTEMPTS_MAX = 2;
+    private static final int ATTEMPTS_MIN = 2;
+    private static final int ATTEMPTS_MAX = 5;
 
     /** How many members beyond a quorum get the first request, if the live members are known. */
     private static final int SPARE = 2;
@@ -29,6 +30,9 @@ final class Poll {
     private Ids granted = Ids.NONE;
     private Ids responded = Ids.NONE;
     private int attempts;
+    /** The number of grants when the latest attempt started. */
+    private int grantedBefore;
+
     /** The highest term in a denial. */
     private long higherTerm;
     /** The members that denied with a higher term. */
@@ -67,6 +71,10 @@ final class Poll {
         return granted;
     }
 
+    boolean hasRetried() {
+        return attempts > 1;
+    }
+
     /** Returns the members that relayed in this poll or the previous one. */
     Ids relays() {
         return relays;
@@ -100,7 +108,7 @@ final class Poll {
 
     /** Retries, or gives up. */
     void fire() {
-        if (attempts < ATTEMPTS_MAX) {
+        if (attempts < (granted.size() > grantedBefore ? ATTEMPTS_MAX : ATTEMPTS_MIN)) {
             sendRequests();
         } else {
             context.failures++;
@@ -113,9 +121,11 @@ final class Poll {
 
     private void sendRequests() {
         attempts++;
+        grantedBefore = granted.size();
+
         // the founders of a group enter it one by one, so its initial candidate does not back off
         long timeoutNanos = context.campaignsAtOnce() ? context.measuredCandidacyNanos() : context.candidacyNanos();
-        context.setTimer(timeoutNanos / ATTEMPTS_MAX);
+        context.setTimer(timeoutNanos / ATTEMPTS_MIN);
         context.withdraw();
         int enough = attempts > 1 || alive.size() == 0 ? Ids.MAX : configuration.quorum() - 1 + SPARE;
         for (List<Long> slice : orderedSlices()) {

@@ -19,8 +19,11 @@ public final class LostGroups {
     /** The maximum number of lost groups: the siblings of an agent's group and of its unit. */
     public static final int LOST_MAX = 256;
 
-    /** The maximum number of groups that are remembered as found or gone. */
-    static final int RESOLVED_MAX = 128;
+    /**
+     * The maximum number of groups that are remembered as found or gone. All lost ones may be found at once, and each
+     * record must last until it has been passed on.
+     */
+    static final int RESOLVED_MAX = 2 * LOST_MAX;
 
     private final AgentContext local;
     private final ValueInterner interner;

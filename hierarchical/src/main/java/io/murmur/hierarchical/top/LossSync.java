@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates the {@link LostGroups} between each member and its leader, and so throughout the tree. With each report,
- * either side sends the records that the other has not acknowledged. Nothing is sent once all are.
+ * either side sends records that the other has not acknowledged, and each acknowledgement releases the next page.
  */
 final class LossSync {
     /** The members of all groups that one agent can lead, with room for former ones. */
@@ -89,13 +89,19 @@ final class LossSync {
     }
 
     /** Returns false if the acknowledgement matches nothing that was sent. */
-    boolean receive(TopMessage.LossesAck ack, long from) {
+    boolean receive(TopMessage.LossesAck ack, long from, Reply reply) {
         Peer peer = peers.get(from);
         if (peer == null || ack.version() > losses.version()) {
             return false;
         }
         peer.responds = true;
-        peer.acknowledged = Math.max(peer.acknowledged, ack.version());
+        if (ack.version() > peer.acknowledged) {
+            peer.acknowledged = ack.version();
+            if (peer.acknowledged < losses.version()) {
+                reply.add(TopCodec.wrap(losses.after(peer.acknowledged)));
+            }
+        }
+
         return true;
     }
 }

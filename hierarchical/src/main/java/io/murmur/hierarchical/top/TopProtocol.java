@@ -189,7 +189,8 @@ public final class TopProtocol {
             case null -> TreeEvent.Reason.MALFORMED;
             case TopMessage.Farewell(long group) -> onFarewell(group, datagram);
             case TopMessage.SeatResponse response -> onSeatResponse(response, from);
-            case TopMessage.LossesAck ack -> sync != null && sync.receive(ack, from) ? null : TreeEvent.Reason.UNASKED;
+            case TopMessage.LossesAck ack ->
+                sync != null && sync.receive(ack, from, reply) ? null : TreeEvent.Reason.UNASKED;
             case TopMessage.SeedHint(Address seed) -> {
                 if (search != null) {
                     search.onSeedHint(seed);

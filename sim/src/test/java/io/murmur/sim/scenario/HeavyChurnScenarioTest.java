@@ -72,6 +72,24 @@ class HeavyChurnScenarioTest {
                 """);
     }
 
+    /** Units that lost their leaders would be given up, and their groups reported lost. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aTreeOfThreeLevelsStaysWholeUnderLoss(long seed) {
+        assertHolds(seed, """
+                agents: 600
+                fanout: 0
+                timing: network
+                settings: {groupMax: 16}
+                roundsMax: 320
+                workload: {perRound: 1}
+                faults:
+                  - {kind: loss, from: 50, to: 250, share: 0.3}
+                operations:
+                  - {kind: count, at: 300, expect: {exact: true, withinMillis: 3000}}
+                """);
+    }
+
     private static void assertHolds(long seed, String keys) {
         Scenario scenario = ScenarioReader.parse("churn", "churn.yaml", "topology: hierarchical\n" + keys);
         Options options = new Options(seed, 1, 0, Options.End.HELD);
