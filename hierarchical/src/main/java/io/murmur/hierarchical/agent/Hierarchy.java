@@ -286,7 +286,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     @Override
     public boolean mayEnter(long group) {
-        return group != 0;
+        return group != 0 && !treeProtocol.isDissolving(group);
     }
 
     @Override

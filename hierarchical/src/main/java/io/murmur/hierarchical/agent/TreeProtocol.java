@@ -158,6 +158,10 @@ final class TreeProtocol {
         }
     }
 
+    boolean isDissolving(long group) {
+        return changes != null && changes.moves().isDissolving(group);
+    }
+
     private boolean redirectIfDissolved(long group, long sender, Reply reply) {
         return changes != null && changes.redirectIfDissolved(group, sender, reply);
     }

@@ -58,6 +58,11 @@ public final class GroupMoves {
     /** Null until the agent sends or receives a search request. */
     private @Nullable GroupFinder finder;
 
+    /** The group that this agent last left by a merge order, and when. */
+    private long merged;
+
+    private long mergedNanos;
+
     /** Null unless the agent is orphaned. */
     private @Nullable Refounding refounding;
 
@@ -117,6 +122,19 @@ public final class GroupMoves {
         groups.tree(KnownTree.NONE);
         local.enter(Lifecycle.JOINING);
         finder().start(contacts, former);
+    }
+
+    /** Leaves a group that is merged, and joins the one with these nodes. */
+    public void merge(List<Contact> nodes) {
+        merged = local.group();
+        mergedNanos = local.nowNanos();
+        seek(nodes);
+    }
+
+    /** Returns whether a group has just been merged. Its members respond for it until they receive the order. */
+    public boolean isDissolving(long group) {
+        return group == merged
+                && local.nowNanos() - mergedNanos < settings.formation().transitNanos();
     }
 
     /** Handles the response to a probe for a nearer group, and moves there. */

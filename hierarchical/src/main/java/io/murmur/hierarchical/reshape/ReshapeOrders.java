@@ -174,7 +174,7 @@ public final class ReshapeOrders {
         Directory before = groups.tree().directory(level);
         groups.absences().dissolved(order.group());
         if (level == 0) {
-            moves.seek(into.nodes());
+            moves.merge(into.nodes());
             return;
         }
         groups.tree(groups.tree().with(into).with(Directory.empty(into.group(), level)));
