@@ -28,6 +28,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -337,7 +338,7 @@ public final class LocalGroup implements ElectionHost {
     /** The signature precedes the message in a datagram of its own if a large configuration leaves no room. */
     @Override
     public boolean send(long to, ElectionMessage message, ElectionMessage.Signature signature) {
-        return bytes(signature) + bytes(message) <= TreeCodec.DATAGRAM_BYTES
+        return bytes(signature) + bytes(message) <= DatagramLayout.MESSAGES_BYTES
                 ? transmit(to, message, signature)
                 : send(to, signature) && send(to, message);
     }

@@ -12,6 +12,7 @@ import io.murmur.protocol.host.SendLimiter;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The agent in which the index runs, and the messages that it is about to send. */
 final class IndexContext {
-    /** The messages for one receiver share datagrams of this size. */
-    private static final int BATCH_BYTES = 1_100;
 
     private static final int EXTENSION_BYTES = 3;
     /** The index leaves 1/n of the send limit to probes and reports. */
@@ -134,7 +133,7 @@ final class IndexContext {
         Bytes encoded = IndexCodec.write(message);
         int bytes = encoded.length() + EXTENSION_BYTES;
         Batch batch = open.get(to);
-        if (batch == null || batch.bytes + bytes > BATCH_BYTES) {
+        if (batch == null || batch.bytes + bytes > DatagramLayout.MESSAGES_BYTES) {
             SendLimiter limiter = local().limiter();
             if (batches.size() >= limiter.available() - limiter.regularMax() / SPARED_DIVISOR
                     || !datagrams.tryAcquire(to)) {

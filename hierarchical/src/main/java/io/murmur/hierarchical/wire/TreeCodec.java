@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Encodes and strictly decodes {@link TreeMessage}s. Every message has exactly one encoding. */
 public final class TreeCodec {
     /** The maximum message size in bytes. */
-    public static final int BYTES_MAX = 1_100;
-
-    /** The room for messages in the smallest datagram that a host offers. */
-    public static final int DATAGRAM_BYTES = 1_200 - DatagramLayout.HEADER_BYTES;
+    public static final int BYTES_MAX = DatagramLayout.EXTENSION_BODY_BYTES;
 
     /** The bytes that an extension adds to its body. */
     public static final int EXTENSION_BYTES = 3;
@@ -166,7 +163,10 @@ public final class TreeCodec {
 
     /** Returns how many bytes of founders and relay targets fit into a datagram besides an order and its signature. */
     public static int space(TreeMessage.Split order) {
-        return DATAGRAM_BYTES - EXTENSION_BYTES - SIGNATURE_BYTES - write(order).length();
+        return DatagramLayout.MESSAGES_BYTES
+                - EXTENSION_BYTES
+                - SIGNATURE_BYTES
+                - write(order).length();
     }
 
     /** Returns the encoded size of a contact in bytes. */

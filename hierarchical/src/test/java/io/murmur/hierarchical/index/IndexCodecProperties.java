@@ -9,6 +9,7 @@ import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.query.InstanceRow;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -49,7 +50,7 @@ class IndexCodecProperties {
     @Property(tries = 50)
     void readsWhatWasWrittenAndNoPrefixOfIt(@ForAll("messages") IndexMessage message) {
         Bytes bytes = IndexCodec.write(message);
-        assertTrue(bytes.length() < 1_100);
+        assertTrue(bytes.length() <= DatagramLayout.EXTENSION_BODY_BYTES);
         assertEquals(message, IndexCodec.read(bytes));
         for (int length = 0; length < bytes.length(); length++) {
             assertNull(IndexCodec.read(bytes.part(0, length)));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.wire.DatagramLayout;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -152,7 +153,7 @@ class ElectionCodecProperties {
         Ids members = Ids.of(LongStream.rangeClosed(1, Ids.MAX).toArray());
         byte[] bytes = ElectionWriter.write(heartbeat(new Slice(112, 0xFFFF, 0xFFFF), Ids.NONE, members));
         assertEquals(ElectionWriter.BYTES_MAX, bytes.length);
-        assertTrue(bytes.length <= 1_080);
+        assertTrue(bytes.length <= DatagramLayout.EXTENSION_BODY_BYTES);
     }
 
     private static ElectionMessage heartbeat(Slice slice, Ids deputies, Ids members) {

@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.Loss;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ class TopCodecTest {
     void everyMessageFitsIntoADatagramAndIsReadBack() {
         for (TopMessage message : messages()) {
             Bytes bytes = TopCodec.write(message);
-            assertTrue(bytes.length() <= 1_100, bytes.length() + " bytes");
+            assertTrue(bytes.length() <= DatagramLayout.EXTENSION_BODY_BYTES, bytes.length() + " bytes");
             assertEquals(message, TopCodec.read(bytes));
         }
     }

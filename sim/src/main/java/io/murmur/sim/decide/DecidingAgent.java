@@ -8,6 +8,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Endpoint;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine in a {@link DecisionsSwarm}. It hosts one agent, and its disk and wall clock survive restarts. */
 final class DecidingAgent implements Host {
-    private static final int DATAGRAM_BYTES_MAX = 1_200;
+    private static final int DATAGRAM_BYTES_MAX = DatagramLayout.DATAGRAM_BYTES;
 
     private final int index;
     private final DecisionsSwarm swarm;

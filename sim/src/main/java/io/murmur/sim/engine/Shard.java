@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * shard at a time.
  */
 final class Shard implements ShardPrograms.Shard {
-    /** The maximum datagram size, which fits any path MTU. */
-    static final int DATAGRAM_BYTES_MAX = 1_200;
+    /** The maximum datagram size, as at a deployed agent with the default MTU. */
+    static final int DATAGRAM_BYTES_MAX = DatagramLayout.DATAGRAM_BYTES;
 
     private static final int GENERATION_SHIFT = 24;
     private static final int LOCAL_MASK = (1 << GENERATION_SHIFT) - 1;
@@ -500,13 +501,18 @@ final class Shard implements ShardPrograms.Shard {
 
     @Override
     public Bytes sign(Hash statement) {
-        return Bytes.of(signer().seal(statement));
+        return padded(signer().seal(statement));
     }
 
     @Override
     public boolean isSigned(Hash statement, long signer, Bytes signature) {
         return tools().verifier() instanceof IdealSigner seals
-                && signature.equals(Bytes.of(seals.seal(signer, statement)));
+                && signature.equals(padded(seals.seal(signer, statement)));
+    }
+
+    /** A deployed agent's signature includes its public key. */
+    private static Bytes padded(byte[] seal) {
+        return Bytes.of(Arrays.copyOf(seal, ElectionMessage.SIGNATURE_BYTES_MAX));
     }
 
     @Override

@@ -42,6 +42,17 @@ class DeparturesScenarioTest {
     }
 
     @Test
+    void aSignedConfigurationOfAnySizeKeepsTheLeader() {
+        try (Departures run = new Departures(1, 108, 20, 128, true, EventSink.none())) {
+            for (int size = 109; size <= 128; size++) {
+                run.tree.start(1);
+                run.tree.run(2);
+                assertEquals(0, run.leaderlessRounds, size + " members");
+            }
+        }
+    }
+
+    @Test
     void aWholeGroupStopsWithoutWaitingForASuccessor() {
         try (Departures run = new Departures(1, 12, 0, 128, false, EventSink.none())) {
             List<Integer> leaving = run.pick(12);

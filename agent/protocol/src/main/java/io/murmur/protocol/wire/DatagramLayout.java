@@ -24,6 +24,15 @@ public final class DatagramLayout {
     /** The length of the header in bytes. */
     public static final int HEADER_BYTES = 66;
 
+    /** The size of a datagram that every host can send: the lowest MTU without the envelope. */
+    public static final int DATAGRAM_BYTES = 1_151;
+
+    /** The room for messages in such a datagram. */
+    public static final int MESSAGES_BYTES = DATAGRAM_BYTES - HEADER_BYTES;
+
+    /** The longest body of an extension that fits into such a datagram. */
+    public static final int EXTENSION_BODY_BYTES = MESSAGES_BYTES - 3;
+
     public static final int DIGEST = 1;
     public static final int SAME = 2;
     public static final int DIFFERS = 3;

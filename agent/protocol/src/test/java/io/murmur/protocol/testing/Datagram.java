@@ -4,6 +4,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Malformed;
@@ -23,7 +24,7 @@ import java.util.List;
 public record Datagram(
         long sender, long group, Scope reach, long roster, long watermark, Hash root, List<Message> messages) {
     /** The default size of a datagram. */
-    public static final int MTU = 1_200;
+    public static final int MTU = DatagramLayout.DATAGRAM_BYTES;
 
     public static Datagram from(long sender, Message... messages) {
         return new Datagram(sender, 0, Scope.GROUP, 0, 0, Hash.ZERO, List.of(messages));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.sidecar.pair.Wire.End;
 import io.murmur.sidecar.pair.Wire.Packet;
 import io.murmur.sidecar.security.Envelope;
@@ -211,6 +212,11 @@ class SecureChannelTest {
         backlog.add(Wire.address(0), Bytes.NONE, Backlog.TIMEOUT_NANOS + 1);
         assertEquals(2, backlog.size());
         assertEquals(10_000 - Backlog.SIZE_MAX / 2, overflows[0]);
+    }
+
+    @Test
+    void theKernelKnowsWhatTheEnvelopeLeavesOfTheLowestMtu() {
+        assertEquals(1_200 - Envelope.OVERHEAD_BYTES, DatagramLayout.DATAGRAM_BYTES);
     }
 
     @Test

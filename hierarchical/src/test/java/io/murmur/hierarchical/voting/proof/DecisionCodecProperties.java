@@ -25,6 +25,7 @@ import io.murmur.hierarchical.voting.voter.VoterStateCodec;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
@@ -165,7 +166,8 @@ class DecisionCodecProperties {
         VoterReport report = new VoterReport(1, all, all, all);
         Block block = Block.of(3, 9, hash(random), 9, results, report, hash(random), hasher);
         Proposal proposal = new Proposal(9, 7, 1, 3, block, bytes(random, 64));
-        assertTrue(DecisionCodec.write(new Content.OfAgreement(2, proposal)).length() <= 1_090);
+        assertTrue(DecisionCodec.write(new Content.OfAgreement(2, proposal)).length()
+                <= DatagramLayout.EXTENSION_BODY_BYTES);
         List<Vote> precommits = IntStream.range(0, voters.size())
                 .mapToObj(voter ->
                         new Vote(9, 7, voter, Phase.PRECOMMIT, new BlockChoice(block.hash(), -1), bytes(random, 64)))
