@@ -219,7 +219,7 @@ public final class LostGroups {
     public TopMessage.Losses after(long acknowledged) {
         int index = Arrays.binarySearch(versions, 0, records.size(), acknowledged);
         int from = index < 0 ? -index - 1 : index + 1;
-        int to = Math.min(records.size(), from + TopMessage.LOSSES_MAX);
+        int to = Math.min(records.size(), from + TopMessage.LOSSES_PAGE);
         return new TopMessage.Losses(versions[to - 1], List.copyOf(records.subList(from, to)));
     }
 }

@@ -10,6 +10,9 @@ public sealed interface TopMessage {
     /** The maximum number of records in a {@link Losses}. */
     int LOSSES_MAX = 24;
 
+    /** The number of records that fit into a datagram with any addresses. */
+    int LOSSES_PAGE = 23;
+
     /**
      * Records that the receiver has not acknowledged.
      *

@@ -200,7 +200,7 @@ public final class MixedSwarm {
                 .filter(index -> kind(index) == Kind.TREE || kind(index) == Kind.OLD_TREE)
                 .mapToObj(index -> hierarchy(index).view())
                 .toList();
-        return views.stream().allMatch(view -> view.tree().top() >= 0 && !view.cutOff())
+        return views.stream().allMatch(view -> !view.tree().chain().isEmpty() && !view.cutOff())
                 && views.stream()
                                 .map(view -> view.group(view.tree().top()).group())
                                 .distinct()

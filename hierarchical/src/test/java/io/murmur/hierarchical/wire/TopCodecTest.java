@@ -19,7 +19,7 @@ class TopCodecTest {
     private static final Contact LAST = new Contact(7, new Address(1, 2, 7946));
 
     static List<TopMessage> messages() {
-        List<Loss> full = IntStream.range(0, TopMessage.LOSSES_MAX)
+        List<Loss> full = IntStream.range(0, TopMessage.LOSSES_PAGE)
                 .mapToObj(i -> new Loss(i + 1, List.of(Loss.State.values()).get(i % 4), i, LAST))
                 .toList();
         return List.of(

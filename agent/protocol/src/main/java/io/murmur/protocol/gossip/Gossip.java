@@ -329,9 +329,9 @@ public final class Gossip {
         membership.onRoundSent(count);
     }
 
-    /** Returns whether only membership claims are pending. States rarely differ then, so one exchange is enough. */
+    /** Returns whether only membership claims are pending, and states have not differed for a while. */
     private boolean onlyClaims() {
-        return rumours.isEmpty() && membership.hot();
+        return rumours.isEmpty() && membership.hot() && timer.backedOff();
     }
 
     /** Returns whether this round should send digests. */

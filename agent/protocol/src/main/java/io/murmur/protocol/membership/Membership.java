@@ -375,6 +375,11 @@ public final class Membership implements Piggyback {
         return verifier != null && !verifier.checks().isEmpty();
     }
 
+    /** Returns whether many suspicions have been refuted lately, as under packet loss. */
+    boolean isLossy() {
+        return verifier != null && verifier.credibility().isDoubtful();
+    }
+
     /** Returns false if a ping or an ack is known to have arrived since a time. */
     boolean isIsolatedSince(long nanos) {
         return verifier == null || !verifier.hasHeardSince(nanos);

@@ -332,11 +332,17 @@ public final class Prober {
         local.observe(
                 new Event.ProbeCompleted(probe.targetId, ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         failed = probe;
-        // one nack proves that the local link works; the other relays may be dead, and so may all if other members are
-        // heard
-        if (probe.check == null && probe.nacks() == 0) {
-            changeAwareness(membership.isIsolatedSince(probe.startNanos) ? Math.max(1, probe.relays.length) : 1);
+        if (probe.check == null) {
+            changeAwareness(localFaults(probe));
         }
+    }
+
+    /** A missing nack suggests a local problem, unless the relay may be dead: others are heard, and few refute. */
+    private int localFaults(Probe probe) {
+        if (membership.isLossy() || (probe.nacks() == 0 && membership.isIsolatedSince(probe.startNanos))) {
+            return Math.max(1, probe.relays.length) - probe.nacks();
+        }
+        return probe.nacks() == 0 ? 1 : 0;
     }
 
     /** Handles an ack from the target or from one of the relays. Returns the check that it ends, or null. */
