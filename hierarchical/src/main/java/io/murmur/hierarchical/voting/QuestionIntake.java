@@ -176,6 +176,7 @@ final class QuestionIntake {
 
     private void defer(AskedQuestion asked, QuestionOrigin origin) {
         long endMillis = Question.limitEnd(asked.question().endMillis(), origin.millis());
+        isStale |= deferred.isEmpty();
         deferred.put(asked.key(), new Deferred(asked.id(), origin, asked.author(), endMillis));
     }
 
@@ -199,7 +200,7 @@ final class QuestionIntake {
         }
         reviewDeferred(chain);
         dropped.retain(this::isOpen);
-        if (publishedCheckpoint != lists.checkpoint(chain)) {
+        if (publishedCheckpoint != lists.checkpoint(chain) || !deferred.isEmpty()) {
             publish(chain);
         }
         follower.onChange();
@@ -232,7 +233,10 @@ final class QuestionIntake {
         if (chain.complete().equals(chain.horizon())) { // otherwise retry when the missing blocks arrive
             publishedCheckpoint = lists.checkpoint(chain);
         }
-        lists.publish(chain, questions.stored().stream().filter(question -> isUndecided(question, chain)));
+        lists.publish(
+                chain,
+                questions.stored().stream().filter(question -> isUndecided(question, chain)),
+                !deferred.isEmpty());
     }
 
     /** Schedules the periodic check while any question is open. */

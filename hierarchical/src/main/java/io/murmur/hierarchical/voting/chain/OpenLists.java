@@ -151,8 +151,9 @@ public final class OpenLists {
      * Publishes this voter's list, unless it has listed all old questions since the last checkpoint.
      *
      * @param undecided the questions that this agent knows to have no result
+     * @param defers whether it defers any question. Even an empty list then shows others that it will not decide it.
      */
-    public void publish(Chain chain, Stream<OpenQuestion> undecided) {
+    public void publish(Chain chain, Stream<OpenQuestion> undecided, boolean defers) {
         Block last = chain.block(chain.height() - 1);
         SignedEpoch of = last == null ? null : epochs.of(last.epoch());
         int self = of == null ? -1 : of.epoch().voter(publicKey);
@@ -166,18 +167,17 @@ public final class OpenLists {
                 .map(OpenQuestion::id)
                 .limit((long) PARTS_MAX * OpenList.QUESTIONS_MAX)
                 .toList();
-        Set<Hash> listed = usable(chain, checkpoint - 1)
-                .filter(this::isOwn)
-                .flatMap(own -> own.list.questions().stream())
-                .collect(Collectors.toSet());
-        if (!listed.containsAll(old)) {
+        List<Published> own = usable(chain, checkpoint - 1).filter(this::isOwn).toList();
+        Set<Hash> listed =
+                own.stream().flatMap(each -> each.list.questions().stream()).collect(Collectors.toSet());
+        if (!listed.containsAll(old) || (defers && own.isEmpty())) {
             write(last, self, old);
         }
     }
 
     private void write(Block last, int self, List<Hash> questions) {
         Hash identity = VoterDirectory.identity(publicKey, local.tools().hasher());
-        for (int from = 0; from < questions.size(); from += OpenList.QUESTIONS_MAX) {
+        for (int from = 0; from < Math.max(1, questions.size()); from += OpenList.QUESTIONS_MAX) {
             List<Hash> part = questions.subList(from, Math.min(questions.size(), from + OpenList.QUESTIONS_MAX));
             OpenList list = new OpenList(last.epoch(), self, last.height(), last.hash(), part);
             local.write(key(identity, from / OpenList.QUESTIONS_MAX), list.encode());
