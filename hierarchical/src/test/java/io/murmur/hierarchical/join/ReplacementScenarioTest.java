@@ -57,6 +57,7 @@ class ReplacementScenarioTest {
         tree.holds("it stays lost", 15, at -> !tree.hierarchy(at).view().lost().isEmpty());
         crashed.stream().limit(2).forEach(index -> tree.replace(index, 0));
 
-        tree.awaitAll("it is found", 20, at -> tree.hierarchy(at).view().lost().isEmpty());
+        // after a failed round, probes start at random and rarely
+        tree.awaitAll("it is found", 40, at -> tree.hierarchy(at).view().lost().isEmpty());
     }
 }

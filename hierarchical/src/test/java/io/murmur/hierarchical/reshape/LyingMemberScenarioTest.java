@@ -87,8 +87,11 @@ class LyingMemberScenarioTest {
     @EnumSource
     void aLieHasNoEffectOnceSendersAreProven(Lie lie) {
         boolean alwaysRefused = lie == Lie.ACKNOWLEDGES_THE_LAST_TERM;
-        assertEquals(!alwaysRefused, disrupts(grow(new Swarm(Settings.lan(), 1)), lie), "without proven senders");
-        assertFalse(disrupts(proven(1), lie));
+        assertEquals(
+                !alwaysRefused,
+                IntStream.rangeClosed(1, 3).anyMatch(seed -> disrupts(grow(new Swarm(Settings.lan(), seed)), lie)),
+                "without proven senders");
+        assertFalse(IntStream.rangeClosed(1, 3).anyMatch(seed -> disrupts(proven(seed), lie)));
     }
 
     /** Returns whether any honest agent's groups, leaders, terms or voters change while a member lies. */

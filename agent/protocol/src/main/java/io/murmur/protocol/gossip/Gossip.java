@@ -312,11 +312,11 @@ public final class Gossip {
         Spread spread = spread(peers);
         boolean digest = digestDue(spread);
         int missed = digest ? closeExchanges(spread) : 0;
-        int wanted = updates || !timer.backedOff() ? spread.contactsAfter(onlyClaims() ? 0 : missed) : 1;
+        int wanted = updates || !timer.backedOff() ? spread.contactsAfter(isIdleButForClaims() ? 0 : missed) : 1;
         if (digest) {
             exchanges.startRound(wanted, local.nowNanos());
         }
-        boolean singleExchange = streaming() || onlyClaims();
+        boolean singleExchange = streaming() || (onlyClaims() && missed == 0) || isIdleButForClaims();
         int exchanged = !digest ? 0 : singleExchange ? 1 : wanted;
         @Nullable Member[] chosen = local.tools().round().contacts();
         int count = PeerSelector.choose(local, exchanges.statistics(), settings.uniformShare(), chosen, wanted);
@@ -329,9 +329,14 @@ public final class Gossip {
         membership.onRoundSent(count);
     }
 
-    /** Returns whether only membership claims are pending, and states have not differed for a while. */
+    /** Returns whether only membership claims are pending. States rarely differ then, so one exchange is enough. */
     private boolean onlyClaims() {
-        return rumours.isEmpty() && membership.hot() && timer.backedOff();
+        return rumours.isEmpty() && membership.hot();
+    }
+
+    /** Returns whether states have not differed for a while either. Timeouts then must not cause more rounds. */
+    private boolean isIdleButForClaims() {
+        return onlyClaims() && timer.backedOff();
     }
 
     /** Returns whether this round should send digests. */
@@ -384,7 +389,7 @@ public final class Gossip {
     }
 
     private void scheduleNext(boolean hasPeers) {
-        long claimsNanos = onlyClaims() ? membership.delayNanos() : 0;
+        long claimsNanos = isIdleButForClaims() ? membership.delayNanos() : 0;
         if (hasPeers && claimsNanos > 0) {
             timer.scheduleSoon(Math.max(claimsNanos, updateInterval()));
         } else if (hasPeers && (rumours.fresh() > 0 || membership.fresh())) {
