@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each ready scenario with its own seed. The campaign runs more seeds, including those that once failed. */
 @Tag("slow")
@@ -49,6 +50,14 @@ class ReadyScenariosScenarioTest {
                 result.passed(),
                 () -> "seed " + scenario.seed() + "; replay: ./murmur sim --scenario " + name + " --seed "
                         + scenario.seed() + "; " + result.violations());
+    }
+
+    /** Heavy loss causes suspicions all the time. Their budget must not slow the repair of entries. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 4, 9, 12, 14})
+    void suspicionsDoNotSlowRecoveryFromLoss(long seed) {
+        Result result = Simulation.run(ReadyScenarios.read("packet-loss"), new Options(seed, 2, 0), Progress.NONE);
+        assertEquals(List.of(), result.violations());
     }
 
     /** Agents that restart together synchronise with each other first, and drop deleted keys at different times. */
