@@ -1831,6 +1831,69 @@ paths:
           description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteCountersByCounter
+      summary: "Deletes the additions to a counter that this agent has, and frees its name."
+      parameters:
+        - name: counter
+          in: path
+          required: true
+          description: The name of the counter. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Counter"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/counters/{counter}/watch:
     get:
       operationId: getCountersByCounterWatch
@@ -7030,7 +7093,7 @@ components:
           description: true until the agent has left the swarm
         ready:
           type: boolean
-          description: whether it has joined the swarm and can serve requests
+          description: "whether it has joined the swarm, has synchronised with it, and can serve requests"
         lifecycle:
           type: string
           description: "`new`, `joining`, `ready`, `silent`, `leaving` or `left`"
@@ -7059,6 +7122,9 @@ components:
         provenSenders:
           type: boolean
           description: "whether it accepts only datagrams that prove their sender: `security.envelopeMin` is 3"
+        progress:
+          type: string
+          description: "what the agent is waiting for, while it is `joining`"
     IncomingQuery:
       description: A query for a program to answer.
       type: object

@@ -167,6 +167,22 @@ metrics:
     unit: "{tombstone}"
     annotations: {code_generation: {metric_value_type: int}}
     entity_associations: [murmur.agent]
+  - name: murmur.state.rescued
+    stability: development
+    requirement_level: recommended
+    brief: Number of old values that the agent kept after an absence, because the swarm never had them.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.state.discarded
+    stability: development
+    requirement_level: recommended
+    brief: Number of old values that the agent dropped after an absence, because they count as deleted.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
   - name: murmur.state.size
     stability: development
     requirement_level: recommended

@@ -19,6 +19,7 @@ kind: DaemonSet
 metadata:
   name: murmur
 spec:
+  minReadySeconds: 10   # an update replaces the next pod only after this one has passed its copy on
   selector:
     matchLabels: {app: murmur}
   template:

@@ -7,6 +7,7 @@ metadata:
   name: shop
 spec:
   replicas: 3
+  minReadySeconds: 10
   selector:
     matchLabels: {app: shop}
   template:

@@ -25,6 +25,10 @@ class AsyncCounter:
     async def get(self) -> int:
         return _number(await self._connection.get(self._target))
 
+    async def delete(self) -> int:
+        """Returns the last value at this agent."""
+        return _number(await self._connection.call("DELETE", self._target, "once"))
+
     def watch(self) -> AsyncWatch[int]:
         return AsyncWatch(self._connection, AsyncFeed(self._target + "/watch", "value", _number))
 

@@ -26,6 +26,10 @@ class Counter:
     def get(self) -> int:
         return _number(self._connection.get(self._target))
 
+    def delete(self) -> int:
+        """Returns the last value at this agent."""
+        return _number(self._connection.call("DELETE", self._target, "once"))
+
     def watch(self) -> Watch[int]:
         return Watch(self._connection, Feed(self._target + "/watch", "value", _number))
 

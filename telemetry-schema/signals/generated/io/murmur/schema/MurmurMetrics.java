@@ -1125,6 +1125,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Number of old values that the agent dropped after an absence, because they count as deleted. */
+    public static final Signal.Metric STATE_DISCARDED = new Signal.Metric(
+            "murmur.state.discarded",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of old values that the agent dropped after an absence, because they count as deleted.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of entries received from peers. */
     public static final Signal.Metric STATE_MERGES = new Signal.Metric(
             "murmur.state.merges",
@@ -1135,6 +1146,17 @@ public final class MurmurMetrics {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.STATE_MERGE_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of old values that the agent kept after an absence, because the swarm never had them. */
+    public static final Signal.Metric STATE_RESCUED = new Signal.Metric(
+            "murmur.state.rescued",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of old values that the agent kept after an absence, because the swarm never had them.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
 
     /** Number of entries in the replicated state, including tombstones. */
     public static final Signal.Metric STATE_SIZE = new Signal.Metric(
@@ -1535,7 +1557,9 @@ public final class MurmurMetrics {
             SERVICE_INSTANCES,
             STATE_COLLECTED,
             STATE_COLLECTIONS,
+            STATE_DISCARDED,
             STATE_MERGES,
+            STATE_RESCUED,
             STATE_SIZE,
             STATE_USAGE,
             STATE_WRITES,
@@ -1608,7 +1632,9 @@ public final class MurmurMetrics {
             Map.entry("murmur.question.open", new Basic(List.of("murmur.question.state"), List.of(), List.of())),
             Map.entry("murmur.question.results", new Basic(List.of("murmur.question.outcome"), List.of(), List.of())),
             Map.entry("murmur.service.instances", new Basic(List.of("murmur.service.health"), List.of(), List.of())),
+            Map.entry("murmur.state.discarded", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.merges", new Basic(List.of("murmur.state.merge.outcome"), List.of("forged", "full"), List.of())),
+            Map.entry("murmur.state.rescued", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.size", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.usage", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.writes", new Basic(List.of(), List.of(), List.of())),
@@ -2124,9 +2150,19 @@ public final class MurmurMetrics {
         return meter.counterBuilder(STATE_COLLECTIONS.name()).setUnit(STATE_COLLECTIONS.unit()).setDescription(STATE_COLLECTIONS.brief());
     }
 
+    /** Number of old values that the agent dropped after an absence, because they count as deleted. Unit: {@code {entry}}. */
+    public static LongCounterBuilder stateDiscarded(Meter meter) {
+        return meter.counterBuilder(STATE_DISCARDED.name()).setUnit(STATE_DISCARDED.unit()).setDescription(STATE_DISCARDED.brief());
+    }
+
     /** Number of entries received from peers. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateMerges(Meter meter) {
         return meter.counterBuilder(STATE_MERGES.name()).setUnit(STATE_MERGES.unit()).setDescription(STATE_MERGES.brief());
+    }
+
+    /** Number of old values that the agent kept after an absence, because the swarm never had them. Unit: {@code {entry}}. */
+    public static LongCounterBuilder stateRescued(Meter meter) {
+        return meter.counterBuilder(STATE_RESCUED.name()).setUnit(STATE_RESCUED.unit()).setDescription(STATE_RESCUED.brief());
     }
 
     /** Number of entries in the replicated state, including tombstones. Unit: {@code {entry}}. */

@@ -32,6 +32,7 @@ metadata:
   labels:
     {{- include "murmur.labels" . | nindent 4 }}
 spec:
+  minReadySeconds: 10
   selector:
     matchLabels:
       {{- include "murmur.selector" . | nindent 6 }}

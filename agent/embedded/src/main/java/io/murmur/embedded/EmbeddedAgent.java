@@ -83,7 +83,7 @@ public final class EmbeddedAgent implements AutoCloseable {
         View view = sidecar.node().view();
         Troubles troubles = sidecar.node().troubles();
         Map<String, String> reasons = new HashMap<>();
-        Lifecycle stage = sidecar.node().stage(view);
+        Lifecycle stage = view.stage();
         boolean ready = stage == Lifecycle.READY && !closed.get();
         for (Troubles.Report report : troubles.active()) {
             reasons.put(lower(report.trouble()), report.reason());

@@ -464,6 +464,11 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
     }
 
     @Override
+    public long forgetNanos() {
+        return groups.settings().formation().forgetNanos();
+    }
+
+    @Override
     public boolean allGroupsReachable() {
         return treeProtocol.isWhole() && (bridge == null || !bridge.isSwitching());
     }

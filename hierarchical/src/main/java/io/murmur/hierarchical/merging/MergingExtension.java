@@ -1,7 +1,10 @@
 package io.murmur.hierarchical.merging;
 
+import io.murmur.hierarchical.merging.counter.Counter;
+import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.hierarchical.merging.part.Parts;
+import io.murmur.hierarchical.merging.part.ValueKind;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.state.Entry;
@@ -36,6 +39,14 @@ public abstract class MergingExtension implements Extension {
         if (merging != null) {
             merging.onSettled(settledMillis, retentionMillis);
         }
+    }
+
+    @Override
+    public final boolean isObsolete(Entry entry) {
+        Part part = merging == null ? null : Part.read(entry);
+        return part != null
+                && part.kind() == ValueKind.COUNTER
+                && Counter.read(merging().parts(), part.name()).ignores(part);
     }
 
     @Override

@@ -47,12 +47,15 @@ public final class MergingValues {
     }
 
     /**
-     * Changes a set, a map, a maximum or a minimum.
+     * Changes a set, a map, a maximum or a minimum, or deletes a counter.
      *
      * @param context continues a trace at every agent that applies the entries; null if untraced
      */
     public ChangeOutcome apply(Agent agent, long nowNanos, ValueChange change, @Nullable CreationContext context) {
         local.now(nowNanos);
+        if (change instanceof ValueChange.DeleteCounter) {
+            flush(agent, nowNanos);
+        }
         return new ValueWriter(local, agent, parts(), context).apply(change);
     }
 

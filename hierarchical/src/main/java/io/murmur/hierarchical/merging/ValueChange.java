@@ -36,6 +36,14 @@ public sealed interface ValueChange {
         }
     }
 
+    /** Deletes the next {@value ValueWriter#DELETIONS_MAX} parts of a counter. A host repeats it until none is left. */
+    record DeleteCounter(String name) implements ValueChange {
+        @Override
+        public ValueKind kind() {
+            return ValueKind.COUNTER;
+        }
+    }
+
     /** Raises a maximum, or lowers a minimum, unless it has already reached the number. */
     record Offer(ValueKind kind, String name, long number) implements ValueChange {
         public Offer {

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.merging;
 
+import io.murmur.hierarchical.merging.counter.Counter;
 import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.merging.part.ValueKind;
@@ -29,6 +30,9 @@ public final class ValueWriter {
     /** The maximum number of elements in a set, or fields in a map. Concurrent writers may exceed it together. */
     public static final int ELEMENTS_MAX = 100_000;
 
+    /** The maximum number of parts that one change deletes. */
+    public static final int DELETIONS_MAX = 128;
+
     private final AgentContext local;
     private final Agent agent;
     private final Parts parts;
@@ -50,7 +54,17 @@ public final class ValueWriter {
             case ValueChange.Put put -> put(put);
             case ValueChange.Remove remove -> remove(remove);
             case ValueChange.Offer offer -> offer(offer);
+            case ValueChange.DeleteCounter(String name) -> deleteCounter(name);
         };
+    }
+
+    private ChangeOutcome deleteCounter(String name) {
+        List<EntryDraft> drafts = Counter.read(parts, name)
+                .inOrderOfDeletion()
+                .limit(DELETIONS_MAX)
+                .map(part -> new EntryDraft(Bytes.of(part.entry().keyBytes()), new EntryDraft.Deletion(), Scope.SWARM))
+                .toList();
+        return drafts.isEmpty() ? new ChangeOutcome.Absent() : write(drafts);
     }
 
     private ChangeOutcome put(ValueChange.Put put) {

@@ -35,7 +35,7 @@ class LargeValueScenarioTest {
         return swarm.history().sendings().stream()
                         .filter(which)
                         .flatMap(sending -> sending.sent().messages().stream())
-                        .mapToLong(message -> message instanceof Message.Chunk chunk
+                        .mapToLong(message -> message instanceof Message.Chunk chunk && chunk.total() == length
                                 ? chunk.part().length()
                                 : 0)
                         .sum()

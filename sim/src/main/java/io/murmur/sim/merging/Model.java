@@ -49,6 +49,7 @@ final class Model {
                         name,
                         BigInteger.valueOf(number),
                         kind == ValueKind.MAXIMUM ? BigInteger::max : BigInteger::min);
+            case ValueChange.DeleteCounter(String name) -> numbers.remove(name);
             case ValueChange.Remove remove -> removeObserved(label(remove.name(), remove.element()), observed);
             case ValueChange.Put put -> {
                 String label = label(put.name(), put.element());

@@ -46,6 +46,11 @@ public final class SwarmCounter {
         return read().path("value").bigIntegerValue();
     }
 
+    /** Deletes the counter, and returns its last value at this agent. It is applied at most once. */
+    public long delete() {
+        return nearest(values.write(Request.delete("counters", name)));
+    }
+
     private JsonNode read() {
         return values.agent().send(Request.get("counters", name));
     }

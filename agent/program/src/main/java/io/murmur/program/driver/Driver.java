@@ -18,6 +18,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.SwarmEvent;
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
@@ -73,7 +74,11 @@ public final class Driver {
     public static boolean isRelevant(Event event) {
         return switch (event) {
             case Event.EntryApplied _, Event.EntryWritten _, Event.EntryExpired _, Event.EntryRevived _ -> true;
-            case Event.TombstonesCollected _, TreeEvent.Regrouped _, GatherEvent _, DecisionEvent _ -> true;
+            case Event.TombstonesCollected _,
+                    CollectionEvent.Reconciled _,
+                    TreeEvent.Regrouped _,
+                    GatherEvent _,
+                    DecisionEvent _ -> true;
             case TreeEvent.Elected elected ->
                 elected.event() instanceof ElectionEvent.LeaseAcquired
                         || elected.event() instanceof ElectionEvent.SteppedDown;

@@ -5,6 +5,7 @@ import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.gossip.Synchronisation;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
@@ -119,6 +120,7 @@ public final class Agent {
         gossip.start();
         extension.start();
         settle();
+        gossip.finishInput();
     }
 
     /** Starts as a member of a swarm that has long been idle, with gossip backed off. For simulations. */
@@ -230,7 +232,10 @@ public final class Agent {
             case Timer.HEAL -> membership.discovery().heal(turn);
             case Timer.LEAVE -> stop(turn);
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
-            case Timer.WATERMARK -> gossip.onWatermarkTimer(Departure.earliestMillis(dead()));
+            case Timer.WATERMARK -> {
+                gossip.onWatermarkTimer(Departure.earliestMillis(dead()));
+                runPending();
+            }
             case Timer.CONTENT -> gossip.contents().fire();
             case Timer.EXPIRY -> writes().onExpiryTimer(turn);
             default -> {
@@ -357,7 +362,7 @@ public final class Agent {
         membership.discovery().seeds(seeds);
     }
 
-    /** Returns the dead members that block tombstone collection. A host with storage persists them across restarts. */
+    /** Returns the dead members that hold tombstones back. A host with storage persists them across restarts. */
     public List<Departure> dead() {
         return membership.discovery().dead();
     }
@@ -373,7 +378,7 @@ public final class Agent {
     }
 
     /**
-     * Marks a dead member as left, so that it stops blocking tombstone collection. It can still rejoin.
+     * Marks a dead member as left, so that it stops holding tombstones back. It can still rejoin.
      *
      * @return false if the member is live or unknown
      */
@@ -441,6 +446,22 @@ public final class Agent {
     /** Returns the entries of {@link Scope#AGENT}. */
     public State home() {
         return writes == null ? initialHome : writes.home();
+    }
+
+    /** Returns whether the agent has its peers' state, and the history that a host persists. */
+    public Synchronisation sync() {
+        return gossip.sync();
+    }
+
+    /** Returns {@link #state} with the entries that are {@link #setAside}. */
+    public State stateToSave() {
+        State aside = setAside();
+        return aside == null ? state() : state().including(aside);
+    }
+
+    /** Returns the entries that a host must save besides {@link #state}, or null. They may return to it shortly. */
+    public @Nullable State setAside() {
+        return gossip.setAside();
     }
 
     public Extension extension() {

@@ -110,8 +110,8 @@ final class DatagramHandler {
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
             case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
-            case Message.Fetch fetch -> agent.gossip().contents().serve(fetch, reply);
-            case Message.Chunk chunk -> agent.gossip().onChunk(chunk, reply, datagram.sender());
+            case Message.Fetch fetch -> agent.gossip().onFetch(fetch, reply);
+            case Message.Chunk chunk -> agent.gossip().onChunk(chunk, reply, datagram);
             case Message.Join join -> {
                 if (!agent.extension().handlesJoin(join, datagram, reply)) {
                     agent.membership().onJoin(join, datagram.sender(), isOfOwnGroup(agent, datagram), reply);

@@ -61,11 +61,16 @@ final class EntryWriter {
     void write(PendingActions.Write pending) {
         byte[] key = pending.key().toArray();
         Bytes value = pending.value();
-        if (value == null) {
-            Outcome _ = delete(key, pending.scope(), null);
-        } else if (pending.acknowledged()) {
+        if (pending.acknowledged()) {
             Hasher hasher = local.tools().hasher();
-            Outcome _ = admitted(pending.scope(), null, origin -> Entry.put(origin, key, value.toArray(), hasher));
+            Outcome _ = admitted(
+                    pending.scope(),
+                    null,
+                    origin -> value == null
+                            ? Entry.tombstone(origin, key, hasher)
+                            : Entry.put(origin, key, value.toArray(), hasher));
+        } else if (value == null) {
+            Outcome _ = delete(key, pending.scope(), null);
         } else {
             Outcome _ = put(key, value.toArray(), pending.scope(), null);
         }
@@ -134,8 +139,9 @@ final class EntryWriter {
         }
         Entry sealed = signer.sealed(unsealed);
         State target = scope == Scope.AGENT ? home : local.state();
-        if (target.judge(sealed) != Verdict.FRESH) {
-            return rejected(WriteRejection.FULL);
+        Verdict verdict = target.judge(sealed);
+        if (verdict != Verdict.FRESH) {
+            return rejected(verdict == Verdict.BEHIND_WATERMARK ? WriteRejection.CLOCK : WriteRejection.FULL);
         }
         apply(sealed, context);
         return new Outcome.Written(sealed);
@@ -214,6 +220,7 @@ final class EntryWriter {
             setBackNanos = Math.max(0, setBackNanos - setNanos);
             local.observe(new Event.ClockChanged(Event.ClockChange.SET, setNanos));
             local.clockSkew().onStep(wallAheadNanos);
+            gossip.checkWatermark();
             return repairVersions();
         }
         return false;
@@ -230,6 +237,7 @@ final class EntryWriter {
                 || local.clock().accepts(local.clock().last(), local.wallNanos())) {
             return false;
         }
+        gossip.checkWatermark();
         long aheadNanos = Math.max(setBackNanos, skew.skewNanos());
         VersionRepair repair = new VersionRepair(local, signer, aheadNanos / 1_000_000);
         Map<Hash, Lifetime> lifetimes =
@@ -237,7 +245,7 @@ final class EntryWriter {
         ExpiryIndex expiries = expiries();
         local.state(repair.of(local.state()));
         home = repair.of(home);
-        local.clock().reset(Math.max(VersionRepair.last(local.state()), VersionRepair.last(home)));
+        local.clock().reset(Math.max(local.state().lastVersion(), home.lastVersion()));
         setBackNanos = 0;
         if (!lifetimes.isEmpty()) {
             batchWriter().rewriteRecords(lifetimes);

@@ -98,11 +98,4 @@ final class VersionRepair {
             case TOMBSTONE -> Entry.tombstone(origin, entry.keyBytes(), hasher);
         };
     }
-
-    /** Returns the highest version in a state. */
-    static long last(State state) {
-        long[] last = {state.watermark()};
-        state.trie().forEach(entry -> last[0] = Math.max(last[0], entry.version()));
-        return last[0];
-    }
 }

@@ -38,6 +38,12 @@ public final class ExpiryIndex {
         return expiry != null && expiry.withOwner();
     }
 
+    /** Returns the record that makes an entry expire, or null. */
+    public @Nullable Entry recordOf(Entry entry) {
+        KeyExpiry expiry = of(entry);
+        return expiry == null ? null : expiry.recordEntry();
+    }
+
     public int size() {
         return expiries.size();
     }

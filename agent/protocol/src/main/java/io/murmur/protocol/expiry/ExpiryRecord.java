@@ -67,6 +67,12 @@ public final class ExpiryRecord {
         return OwnedKey.isOwned(key) && Arrays.equals(key, OwnedKey.PREFIX_BYTES, POSITION_AT, NAME, 0, NAME.length);
     }
 
+    /** Returns whether an entry is the record of a key that has expired, or that its owner renews. */
+    public static boolean isSpent(Entry entry, long nowMillis) {
+        KeyExpiry expiry = read(entry);
+        return expiry != null && (expiry.withOwner() || expiry.expiryMillis() <= nowMillis);
+    }
+
     /** Returns the trie position that a record refers to. */
     static Hash position(Entry entry) {
         return Hash.read(entry.keyBytes(), POSITION_AT);

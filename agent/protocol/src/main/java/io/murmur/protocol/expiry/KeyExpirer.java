@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ public final class KeyExpirer {
     private final Completeness completeness;
     /** Ordered by due time. Each key appears at most once. */
     private final TreeSet<Due> queue = new TreeSet<>();
+
+    /** The keys whose deletion waits for the writes of absent members, by the time of their tombstones. */
+    private final TreeSet<Due> postponed = new TreeSet<>();
 
     private final Map<Hash, Due> queued = new HashMap<>();
     private final OwnerLiveness owners;
@@ -72,10 +76,12 @@ public final class KeyExpirer {
     }
 
     /** Reports whether this agent may have missed writes. */
-    @FunctionalInterface
     public interface Completeness {
-        /** Returns whether this agent has every write of every member, except the most recent ones. */
-        boolean isComplete();
+        /** Returns whether this agent has every write up to a past time, or has stopped waiting for some. */
+        boolean hasWritesUpTo(long millis);
+
+        /** Returns whether this agent has its peers' entries. */
+        boolean isInSync();
     }
 
     /** A scheduled check of one key of {@link ExpiryIndex}. */
@@ -163,20 +169,38 @@ public final class KeyExpirer {
     }
 
     private void checkAt(long millis, Hash key) {
-        Due due = new Due(millis, key);
-        Due before = queued.put(key, due);
+        move(new Due(millis, key), queue);
+    }
+
+    private void move(Due due, NavigableSet<Due> to) {
+        Due before = queued.put(due.key, due);
         if (before != null) {
             queue.remove(before);
+            postponed.remove(before);
         }
-        queue.add(due);
+        to.add(due);
+    }
+
+    /** Returns the time of the oldest tombstone that has yet to be applied, or {@link Long#MAX_VALUE}. */
+    public long postponedMillis() {
+        return postponed.isEmpty() ? Long.MAX_VALUE : postponed.first().millis;
+    }
+
+    /** Returns the queue whose first key is due, or null. */
+    private @Nullable NavigableSet<Due> due(long now) {
+        if (!queue.isEmpty() && queue.first().millis <= now) {
+            return queue;
+        }
+        return !postponed.isEmpty() && completeness.hasWritesUpTo(postponed.first().millis) ? postponed : null;
     }
 
     /** Processes the keys that are due. Called at the end of every input. */
     public void process() {
         owners.changed(this::checkNow);
         long now = local.nowMillis();
-        for (int i = 0; i < BATCH_MAX && !queue.isEmpty() && queue.first().millis <= now; i++) {
-            Hash key = queue.removeFirst().key;
+        NavigableSet<Due> due = due(now);
+        for (int i = 0; i < BATCH_MAX && due != null; i++, due = due(now)) {
+            Hash key = due.removeFirst().key;
             queued.remove(key);
             KeyExpiry expiry = expiries.at(key);
             long next = expiry == null ? Long.MAX_VALUE : process(expiry, now);
@@ -187,12 +211,12 @@ public final class KeyExpirer {
         if (presence != null) {
             presence.update(updates);
         }
-        scheduleTimer(now);
+        scheduleTimer(due != null ? now : queue.isEmpty() ? Long.MAX_VALUE : queue.first().millis, now);
     }
 
-    private void scheduleTimer(long now) {
-        if (!queue.isEmpty() && queue.first().millis < scheduledMillis) {
-            scheduledMillis = Math.max(queue.first().millis, now + BATCH_PAUSE_MILLIS);
+    private void scheduleTimer(long dueMillis, long now) {
+        if (dueMillis < scheduledMillis) {
+            scheduledMillis = Math.max(dueMillis, now + BATCH_PAUSE_MILLIS);
             turn++;
             local.schedule((scheduledMillis - now) * NANOS_PER_MILLI, Timer.token(Timer.EXPIRY, turn));
         }
@@ -225,6 +249,9 @@ public final class KeyExpirer {
         setExpired(expiry, passed || !ownerLive, current);
         if (expiry.owner() == local.id() && (hasRecord || expiry.expiryMillis() == 0) && !passed) {
             long renewal = hasRecord ? Version.millis(expiry.recordEntry().version()) + timing.renewalMillis() : now;
+            if (current == null && !expiry.isReplacedBy(held) && !completeness.isInSync()) {
+                return now + RETRY_MILLIS; // an owner that lost its disk may get the record before the key
+            }
             if (current == null || (expiry.expiryMillis() == 0 && renewal <= now)) {
                 updates.add(new ExpiryWrite.RecordUpdate(expiry.recordEntry(), current));
                 return now + RETRY_MILLIS;
@@ -277,8 +304,9 @@ public final class KeyExpirer {
     }
 
     private long delete(KeyExpiry expiry, @Nullable Entry current, boolean hasRecord, long now) {
-        if (expiry.deletesLate() && !completeness.isComplete()) {
-            return now + RETRY_MILLIS;
+        if (expiry.deletesLate() && !completeness.hasWritesUpTo(expiry.deletableMillis())) {
+            move(new Due(expiry.deletableMillis(), expiry.key()), postponed);
+            return Long.MAX_VALUE;
         }
         Hasher hasher = local.tools().hasher();
         List<Entry> deletions = new ArrayList<>(2);

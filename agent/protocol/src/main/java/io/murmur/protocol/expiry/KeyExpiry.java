@@ -89,6 +89,11 @@ final class KeyExpiry implements Trie.Leaf {
         return recordEntry.owner();
     }
 
+    /** Returns whether an entry has replaced the expiring one. */
+    boolean isReplacedBy(@Nullable Entry held) {
+        return held != null && held.version() >= fields.version();
+    }
+
     boolean withOwner() {
         return fields.withOwner();
     }

@@ -126,6 +126,7 @@ public final class EntryMerger {
         merge(List.of(entry), Version.NEVER);
         local.rememberContext(entry, context);
         trackConvergence(entry);
+        gossip.retention().onEntry(entry);
         gossip.extension().onEntryWritten(entry);
         gossip.extension().onEntryApplied(entry);
         if (expirer != null) {
@@ -133,6 +134,22 @@ public final class EntryMerger {
         }
         trackExpiry(entry);
         local.observe(new Event.EntryWritten(entry, context));
+    }
+
+    /** Applies entries that were set aside, as far as they are still the newest and fit. Repairs spread them. */
+    void putBack(List<Entry> entries) {
+        local.state(local.state().apply(entries, local.state().watermark()));
+        for (Entry entry : entries) {
+            if (isStored(entry)) {
+                gossip.watermarks().applied(entry);
+                gossip.extension().onEntryApplied(entry);
+                index(entry);
+                local.observe(new Event.EntryRevived(entry));
+            }
+        }
+        if (!entries.isEmpty()) {
+            gossip.expedite();
+        }
     }
 
     /** Returns the key expirer, or null if no expiry record has been seen. */
@@ -148,12 +165,15 @@ public final class EntryMerger {
 
     /** Indexes the expiry records and large values of the initial state. */
     void restored() {
-        local.state().trie().forEach(entry -> {
-            trackExpiry(entry);
-            if (entry.kind() == Kind.REFERENCE) {
-                gossip.contents().restored(entry);
-            }
-        });
+        local.state().trie().forEach(this::index);
+    }
+
+    private void index(Entry entry) {
+        gossip.retention().onEntry(entry);
+        trackExpiry(entry);
+        if (entry.kind() == Kind.REFERENCE) {
+            gossip.contents().restored(entry);
+        }
     }
 
     private void trackConvergence(Entry entry) {
@@ -168,7 +188,7 @@ public final class EntryMerger {
         if (known == null && KeyExpirer.isNeededFor(entry)) {
             KeyExpirer.Timing timing = new KeyExpirer.Timing(
                     gossip.settings().driftNanosMax(), gossip.settings().tombstoneNanos());
-            known = new KeyExpirer(local, timing, gossip.watermarks(), gossip.extension());
+            known = new KeyExpirer(local, timing, gossip.retention(), gossip.extension());
             expirer = known;
         }
         if (known != null) {
@@ -282,6 +302,8 @@ public final class EntryMerger {
         if (hops == 1 && sameGroup) { // directly from the writer, not from a repair
             deliveryDelay().sample(delay);
         }
+        gossip.sync().onApplied(delay);
+        gossip.retention().onEntry(entry);
         gossip.watermarks().applied(entry);
         if (entry.kind() == Kind.REFERENCE) {
             gossip.contents().applied(entry, reply.to());

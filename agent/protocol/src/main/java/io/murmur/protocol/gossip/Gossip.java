@@ -12,6 +12,7 @@ import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -40,6 +41,8 @@ public final class Gossip {
     private final Exchanges exchanges;
     private final RumourQueue rumours = new RumourQueue();
     private final Watermarks watermarks;
+    private final Retention retention;
+    private final Synchronisation sync;
     private final @Nullable Convergence convergence;
 
     /** Null between inputs, unless it has something to remember. */
@@ -59,7 +62,9 @@ public final class Gossip {
         this.dissemination = extension.dissemination();
         this.timer = new RoundTimer(local, settings);
         this.exchanges = new Exchanges(local, extension.formsGroups());
-        this.watermarks = new Watermarks(local, settings, extension);
+        this.watermarks = new Watermarks(this);
+        this.retention = new Retention(this);
+        this.sync = new Synchronisation(this);
         this.convergence = settings.convergenceSamples() > 0 ? new Convergence(settings.convergenceSamples()) : null;
     }
 
@@ -83,6 +88,24 @@ public final class Gossip {
         return watermarks;
     }
 
+    Retention retention() {
+        return retention;
+    }
+
+    public Synchronisation sync() {
+        return sync;
+    }
+
+    /** Returns how long an absent member or group is remembered. */
+    long forgetNanos() {
+        return Math.max(membership.forgetNanos(), extension.forgetNanos());
+    }
+
+    /** Returns the entries that are missing from the state while the agent follows a higher watermark, or null. */
+    public @Nullable State setAside() {
+        return watermarks.setAside();
+    }
+
     /** Returns the anti-entropy protocol, which the caller must not retain. */
     public Repair repair() {
         Repair known = repair;
@@ -104,6 +127,7 @@ public final class Gossip {
 
     /** Finishes an input: sends the requests that are due, and releases idle components. */
     public void finishInput() {
+        sync.check();
         if (contents != null) {
             contents.sendRequests();
         }
@@ -152,8 +176,30 @@ public final class Gossip {
         repair().onFragment(message, reply, header);
     }
 
-    /** Handles a chunk of a large value, or a query response. */
-    public void onChunk(Message.Chunk message, Reply reply, long sender) {
+    /** Responds to a request for a large value, or for the history. */
+    public void onFetch(Message.Fetch message, Reply reply) {
+        if (message.content().equals(History.CONTENT)) {
+            sync.serve(reply);
+        } else {
+            contents().serve(message, reply);
+        }
+    }
+
+    private void onHistory(Message.Chunk message, Reply reply, DatagramReader header) {
+        History history = message.total() == 0 ? History.until(local.nowMillis()) : History.read(message.part());
+        if (history != null) {
+            watermarks.onHistory(history, header, reply);
+            sync.onHistory(history, header.sender());
+        }
+    }
+
+    /** Handles a chunk of a large value, a query response or a history. */
+    public void onChunk(Message.Chunk message, Reply reply, DatagramReader header) {
+        long sender = header.sender();
+        if (message.content().equals(History.CONTENT)) {
+            onHistory(message, reply, header);
+            return;
+        }
         if (QueryHeader.isResponse(message.content())) {
             contents().responses().onResponse(message, sender, reply);
             return;
@@ -197,7 +243,7 @@ public final class Gossip {
 
     /** Touches the objects that an exchange needs, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
-        return exchanges.prefetch() + rumours.size() + watermarks.prefetch() + (timer.backedOff() ? 1 : 0);
+        return exchanges.prefetch() + rumours.size() + sync.prefetch() + (timer.backedOff() ? 1 : 0);
     }
 
     /** Returns how many peers the round of a timer will probably draw. */
@@ -216,6 +262,8 @@ public final class Gossip {
 
     /** Schedules the first round. */
     public void start() {
+        sync.start();
+        watermarks.checkOwn();
         if (local.state().size() > 0) {
             merger().restored();
             releaseIdle();
@@ -245,12 +293,18 @@ public final class Gossip {
      * @param deadSinceMillis the earliest time of death among the dead members, or {@link Long#MAX_VALUE}
      */
     public void onWatermarkTimer(long deadSinceMillis) {
-        watermarks.fire(repair(), deadSinceMillis);
+        retention.onOutage(deadSinceMillis);
+        watermarks.fire();
+    }
+
+    /** Drops a watermark that the clock has not reached. Called when the clock may have been corrected. */
+    public void checkWatermark() {
+        watermarks.checkOwn();
     }
 
     /** Records a system suspend. */
     public void slept(long nanos) {
-        watermarks.slept(nanos);
+        retention.slept(nanos);
     }
 
     /**
@@ -302,7 +356,8 @@ public final class Gossip {
         if (repair != null) {
             repair.tick();
         }
-        watermarks.raise();
+        watermarks.checkOwn();
+        retention.collect();
         scheduleNext(peers > 0);
     }
 
@@ -407,7 +462,7 @@ public final class Gossip {
         Agreement agreement = same ? Agreement.SAME : Agreement.DIFFERENT;
         local.host().digestHandled(exchange, header.sender(), agreement);
         reply.compared(exchange, same);
-        compared(same, header.sender(), reply.reach());
+        compared(same, header, reply.reach());
         if (!same) {
             sendDelta(reply, header, false);
         }
@@ -416,7 +471,7 @@ public final class Gossip {
     /** Handles the response that the roots match. */
     public void onSame(int exchange, Reply reply, DatagramReader header) {
         if (!watermarks.onResponse(exchange, header, reply) && close(exchange, header.sender(), Agreement.SAME)) {
-            compared(true, header.sender(), reply.reach());
+            compared(true, header, reply.reach());
             watermarks.onSame(header, reply.reach());
         }
     }
@@ -431,7 +486,10 @@ public final class Gossip {
             wake();
         }
         boolean same = header.rootIs(local.root(reply.reach()));
-        compared(same, header.sender(), reply.reach());
+        compared(same, header, reply.reach());
+        if (!same && sameGroup && header.watermark() == local.state().watermark()) {
+            sync.onDiffers(header.sender(), local.nowNanos() - exchanges.openedNanos());
+        }
         if (!same && !sendDelta(reply, header, sameGroup) && (merger == null || !merger.appliedAny(header))) {
             repair().start(reply, header.sender());
         }
@@ -465,12 +523,13 @@ public final class Gossip {
     /** Compares roots with a peer, using the header of a probe or its ack. */
     public void compareRoots(DatagramReader header, Scope reach) {
         if (!streaming()) { // in a stream, roots always differ by what is in flight
-            compared(reach == Scope.GROUP && header.rootIs(local.root()), header.sender(), reach);
+            compared(reach == Scope.GROUP && header.rootIs(local.root()), header, reach);
         }
     }
 
     /** Records the result of a root comparison. A mismatch within the group ends any back-off. */
-    private void compared(boolean same, long peer, Scope reach) {
+    private void compared(boolean same, DatagramReader header, Scope reach) {
+        long peer = header.sender();
         if (same && replicas != null) {
             replicas.agreed(peer, reach);
         }
@@ -478,7 +537,7 @@ public final class Gossip {
             return;
         }
         if (same) {
-            watermarks.agreed();
+            sync.onSame(peer);
         } else {
             wake();
         }

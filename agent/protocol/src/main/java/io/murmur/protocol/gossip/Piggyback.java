@@ -2,7 +2,7 @@ package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.wire.DatagramWriter;
 
-/** Another protocol's updates, piggybacked on gossip datagrams. */
+/** What gossip needs of the membership protocol, whose updates it piggybacks. */
 public interface Piggyback {
     /** Appends pending updates, using at most {@code bytesMax} bytes. */
     void fill(DatagramWriter datagram, int bytesMax);
@@ -18,4 +18,7 @@ public interface Piggyback {
 
     /** Called after each round, with the number of peers that it contacted. */
     void onRoundSent(int contacts);
+
+    /** Returns how long a dead member is remembered. */
+    long forgetNanos();
 }

@@ -14,6 +14,7 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Children;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.LeafSummaries;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -221,7 +222,7 @@ public final class Repair {
         if (fromStart && dissemination.defersEntry(entry, header.sender(), reply.to())) {
             return;
         }
-        if (message.offset() > 0 || !reply.push(hopsTo(entry), entry)) {
+        if (message.offset() > 0 || !push(reply, entry)) {
             Fragments.send(entry, message.offset(), local.context(entry), reply);
         }
     }
@@ -316,10 +317,20 @@ public final class Repair {
     private void pushAll(Reply reply, List<Entry> entries, int max) {
         for (int i = 0; i < Math.min(entries.size(), max) && !reply.exhausted(); i++) {
             Entry entry = entries.get(i);
-            if (!reply.push(hopsTo(entry), entry)) {
+            if (!push(reply, entry)) {
                 reply.add(offer(entry));
             }
         }
+    }
+
+    /** Sends an expiring entry with its record. A peer that had only the entry would show it after its expiry. */
+    private boolean push(Reply reply, Entry entry) {
+        Entry record = gossip.expiries().recordOf(entry);
+        if (record != null) {
+            reply.reserve(DatagramWriter.pushBytes(record) + DatagramWriter.pushBytes(entry));
+            var _ = reply.push(hopsTo(record), record);
+        }
+        return reply.push(hopsTo(entry), entry);
     }
 
     /** Returns whether an entry is probably in flight, along the tree or directly from its writer. */

@@ -1,15 +1,16 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.DatagramReader;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +31,23 @@ final class WatermarkFollower {
     /** The number of failures after which the wait stops doubling. */
     private static final int DOUBLINGS_MAX = 6;
 
+    /** An entry that is this much older than an outage was replicated before it, although detection takes time. */
+    private static final long DETECTION_MILLIS = 30_000;
+
+    private final Gossip gossip;
     private final AgentContext local;
-    private final Watermarks watermarks;
-    private final Extension extension;
-    private final long intervalNanos;
     private @Nullable WatermarkPoll poll;
+    /** Null unless the running poll has found entries that a quorum lacks. */
+    private @Nullable Rescue rescue;
+
+    /** The time up to which the agent shared its state, as of the start of the poll. */
+    private long sharedMillis;
+
+    /** The oldest rescued entry that the agent has applied lately, and when that stops counting. */
+    private long rescuedMillis;
+
+    private long rescuedUntilNanos = Long.MIN_VALUE;
+
     private boolean scheduled;
     private long hint;
     private long hinter;
@@ -46,11 +59,9 @@ final class WatermarkFollower {
 
     private long failedAt;
 
-    WatermarkFollower(AgentContext local, Watermarks watermarks, Extension extension, long intervalNanos) {
-        this.local = local;
-        this.watermarks = watermarks;
-        this.extension = extension;
-        this.intervalNanos = intervalNanos;
+    WatermarkFollower(Gossip gossip) {
+        this.gossip = gossip;
+        this.local = gossip.local();
     }
 
     /** Handles a peer's watermark that is above the local one. */
@@ -67,24 +78,36 @@ final class WatermarkFollower {
 
     private void schedule(int intervals) {
         scheduled = true;
-        local.schedule(intervals * intervalNanos, Timer.token(Timer.WATERMARK, 0));
+        local.schedule(intervals * gossip.settings().intervalNanos(), Timer.token(Timer.WATERMARK, 0));
     }
 
     /** Returns the running poll, or null. */
     @Nullable
     WatermarkPoll poll() {
-        if (poll != null && poll.isObsolete()) {
-            poll = null;
-        }
-        return poll;
+        return poll == null || poll.isObsolete() ? null : poll;
+    }
+
+    /** Returns the entries that the poll has removed from the state, or null. */
+    @Nullable
+    State setAside() {
+        return rescue == null ? null : rescue.entries();
+    }
+
+    /** Notes an entry that was applied below the watermark. Agents with a higher one have yet to accept it. */
+    void onRescued(Entry entry) {
+        long millis = Version.millis(entry.version());
+        rescuedMillis = local.nowNanos() < rescuedUntilNanos ? Math.min(rescuedMillis, millis) : millis;
+        rescuedUntilNanos =
+                local.nowNanos() + gossip.forgetNanos() + gossip.settings().tombstoneNanos();
     }
 
     /** Handles the timer: starts, continues or ends a poll. */
-    void fire(Repair repair) {
+    void fire() {
         scheduled = false;
         WatermarkPoll running = poll();
         if (running == null) {
-            watermarks.raise(); // most hints come from peers that were merely first to collect
+            end();
+            gossip.retention().collect(); // most hints come from peers that were merely first to collect
             if (hint <= local.state().watermark()) {
                 return;
             }
@@ -93,7 +116,7 @@ final class WatermarkFollower {
         if (++idleSteps > TIMEOUT_INTERVALS || ++steps > POLL_INTERVALS_MAX) {
             fail(running);
         } else {
-            running.step(repair);
+            running.step(gossip.repair());
             schedule(1);
         }
     }
@@ -101,37 +124,63 @@ final class WatermarkFollower {
     private WatermarkPoll start() {
         steps = 0;
         idleSteps = 0;
+        sharedMillis = sharedMillis();
         WatermarkPoll started = new WatermarkPoll(local, witnesses());
         poll = started;
         return started;
     }
 
+    /** An agent that is in sync shares its state only with those that it reaches, and those that they reach. */
+    private long sharedMillis() {
+        if (gossip.sync().isReturning()) {
+            return gossip.sync().sharedMillis();
+        }
+        long marginMillis = Math.min(DETECTION_MILLIS, gossip.retention().millis() / 2);
+        long millis = Math.min(gossip.sync().sharedMillis(), gossip.retention().outageMillis() - marginMillis);
+        return local.nowNanos() < rescuedUntilNanos ? Math.min(millis, rescuedMillis) : millis;
+    }
+
     /** If the group does not confirm a watermark, all of it may be behind, so every other poll goes to other groups. */
     private Witnesses witnesses() {
         Roster flat = local.flatRoster();
-        if (flat != null && extension.followsWatermarkOf(0)) {
+        if (flat != null && gossip.extension().followsWatermarkOf(0)) {
             return Witnesses.ofMembers(local, flat, Scope.SWARM);
         }
-        if (failures % 2 == 1 && watermarks.followsOtherGroups()) {
-            Witnesses outsiders = Witnesses.ofOutsiders(extension.links());
+        if (failures % 2 == 1 && hint <= gossip.retention().followable()) {
+            Witnesses outsiders = Witnesses.ofOutsiders(gossip.extension().links());
             if (!outsiders.peers().isEmpty()) {
-                return outsiders;
+                return outsiders.upTo(gossip.retention().followable());
             }
         }
-        return Witnesses.ofMembers(local, local.roster(), Scope.GROUP);
+        Witnesses members = Witnesses.ofMembers(local, local.roster(), Scope.GROUP);
+        long unconditional = gossip.retention().unconditional();
+        return members.peers().size() < members.quorum() && hint <= unconditional
+                ? members.withoutDead().upTo(unconditional)
+                : members;
+    }
+
+    /** Ends the poll, if there is one, and puts back what its witnesses never had. */
+    private void end() {
+        WatermarkPoll ended = poll;
+        Rescue pending = rescue;
+        poll = null;
+        rescue = null;
+        if (ended != null && pending != null) {
+            pending.finish(sharedMillis, ended.continuedMillis(sharedMillis));
+        }
     }
 
     private void fail(WatermarkPoll failed) {
-        poll = null;
+        end();
         failedAt = local.state().watermark();
         failures++;
         if (failed.confirmed() == Version.NEVER && failures > 1) {
             local.refuse(hinter, Refusal.WATERMARK);
         }
         if (failed.confirmed() == Version.NEVER && failures > DOUBLINGS_MAX) {
-            watermarks.raiseWithoutTombstones(); // otherwise an honest minority would stay ahead for ever
+            gossip.retention().raise(); // otherwise an honest minority would stay ahead for ever
         } else {
-            watermarks.raise(); // a series of polls must not block collection
+            gossip.retention().collect(); // a series of polls must not block collection
         }
     }
 
@@ -141,17 +190,30 @@ final class WatermarkFollower {
         if (running == null || !running.onResponse(exchange, watermark, header, reply)) {
             return false;
         }
-        long unopposed =
-                running.matchedByAll().filter(watermarks::isHarmless).max().orElse(Version.NEVER);
+        long unopposed = running.matchedByAll()
+                .filter(gossip.retention()::isHarmless)
+                .max()
+                .orElse(Version.NEVER);
         local.state(local.state().adopt(Math.max(running.matchedByQuorum(), unopposed)));
+        if (running.isObsolete()) {
+            end();
+        }
         return true;
     }
 
     /** Handles entries that a peer lacks, and that its watermark covers. */
     void onLacking(List<Entry> entries, DatagramReader header, Reply reply) {
         WatermarkPoll running = poll();
-        if (running != null && running.onLacking(entries, header, reply)) {
+        if (running == null) {
+            return;
+        }
+        List<Entry> lacked = new ArrayList<>();
+        if (running.onLacking(entries, header, reply, lacked::add)) {
             idleSteps = 0;
+        }
+        if (!lacked.isEmpty()) {
+            rescue = rescue == null ? new Rescue(gossip) : rescue;
+            rescue.setAside(lacked, running.confirmed());
         }
     }
 }

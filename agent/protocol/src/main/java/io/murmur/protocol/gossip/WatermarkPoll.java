@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class WatermarkPoll {
     private final Witnesses selected;
     private final long group;
     private final long base;
+    private final long startMillis;
     private final List<Witness> witnesses = new ArrayList<>();
 
     /** The witnesses that lack an entry, by the entry's hash. At most one element for each local entry. */
@@ -68,6 +70,10 @@ final class WatermarkPoll {
         /** Whether it had the same entries as this agent, apart from the tombstones that it has collected. */
         boolean matches;
 
+        /** Null until it has responded. The poll requests it only from witnesses that lack entries. */
+        @Nullable
+        History history;
+
         Witness(int index, Peer peer, int exchange) {
             this.index = index;
             this.peer = peer;
@@ -80,6 +86,7 @@ final class WatermarkPoll {
         this.selected = selected;
         this.group = local.group();
         this.base = local.state().watermark();
+        this.startMillis = local.nowMillis();
         this.compared = local.state();
         selected.peers().forEach(peer -> witnesses.add(new Witness(witnesses.size(), peer, (int) local.nonce())));
         this.nextDigest = local.random().nextInt(Math.max(1, witnesses.size()));
@@ -89,7 +96,7 @@ final class WatermarkPoll {
     boolean isObsolete() {
         return base != local.state().watermark()
                 || group != local.group()
-                || (selected.reach() == Scope.GROUP && Witnesses.quorumOf(local.roster()) > selected.quorum());
+                || (selected.recounted() && Witnesses.quorumOf(local.roster()) > selected.quorum());
     }
 
     /** Returns the highest watermark that a quorum has reached, or {@link Version#NEVER} unless it is a higher one. */
@@ -154,7 +161,7 @@ final class WatermarkPoll {
         }
         witness.awaited = false;
         witness.source = reply.to();
-        witness.watermark = watermark;
+        witness.watermark = watermark <= selected.ceiling() ? watermark : Version.NEVER;
         witness.matches = header.rootIs(rootUnder(watermark));
         long[] shown = shownBy(_ -> true);
         confirmed = shown.length < selected.quorum() ? Version.NEVER : shown[shown.length - selected.quorum()];
@@ -221,17 +228,20 @@ final class WatermarkPoll {
     }
 
     /**
-     * Records that a peer lacks entries, and discards those that a quorum lacks. Returns whether anything was new.
+     * Records that a peer lacks entries. Returns whether anything was new.
      *
      * @param entries at or below the peer's watermark
+     * @param lacked receives those that a quorum lacks
      */
-    boolean onLacking(List<Entry> entries, DatagramReader header, Reply reply) {
+    boolean onLacking(List<Entry> entries, DatagramReader header, Reply reply, Consumer<Entry> lacked) {
         Witness witness = lister(header, reply);
         if (witness == null) {
             return false;
         }
         boolean progress = false;
-        List<Hash> deleted = new ArrayList<>();
+        if (witness.history == null) {
+            reply.add(new Message.Fetch(History.CONTENT, 0));
+        }
         for (Entry entry : entries) {
             BitSet votes = entry.version() <= confirmed ? votesOn(entry) : null;
             if (votes != null && !votes.get(witness.index)) {
@@ -239,12 +249,40 @@ final class WatermarkPoll {
                 votes.set(witness.index);
                 if (votes.cardinality() >= selected.quorum()) {
                     lacking.remove(entry.hash());
-                    deleted.add(entry.key());
+                    lacked.accept(entry);
                 }
             }
         }
-        local.state(local.state().discard(deleted, confirmed));
         return progress;
+    }
+
+    void onHistory(History history, long sender, Reply reply) {
+        Witness witness = find(sender, reply);
+        if (witness != null && reply.to().equals(witness.source)) {
+            witness.history = history;
+        }
+    }
+
+    /**
+     * Returns until when a quorum's history continues that of this agent.
+     *
+     * @param sharedMillis when this agent last shared its state with any agent
+     */
+    long continuedMillis(long sharedMillis) {
+        List<History> all = witnesses.stream()
+                .flatMap(witness -> Stream.ofNullable(witness.history))
+                .toList();
+        // a witness that is returning too has yet to learn the swarm's history
+        List<History> current = all.stream()
+                .filter(history ->
+                        history.endMillis() >= startMillis - local.clock().driftMillisMax())
+                .toList();
+        long[] seen = (current.isEmpty() ? all : current)
+                .stream()
+                        .mapToLong(history -> history.endOfPeriodAt(sharedMillis))
+                        .sorted()
+                        .toArray();
+        return seen.length == 0 ? Long.MAX_VALUE : seen[Math.max(0, seen.length - selected.quorum())];
     }
 
     private @Nullable BitSet votesOn(Entry entry) {

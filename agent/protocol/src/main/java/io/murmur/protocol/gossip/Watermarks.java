@@ -1,9 +1,7 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -14,47 +12,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when tombstones may be collected. Each state has a watermark, up to which its tombstones are dropped. An
- * agent raises it only after no member has been dead for a full retention period, and only if its root recently matched
- * a peer's. It moves in steps of 1/8 of the retention, so that all agents compute the same value.
+ * Judges the watermarks of peers. Each state has one, up to which its tombstones are dropped; {@link Retention} decides
+ * when it rises.
  *
- * <p>An agent that returns from an outage finds a higher watermark. Entries below it that only this agent has were
- * deleted in the meantime, so it discards them before it adopts the watermark. That destroys data if the watermark is a
- * lie, so a peer's watermark has no effect until the {@link WatermarkFollower} has confirmed it.
+ * <p>An agent that returns from an outage finds a higher watermark. Entries below it that only this agent has may have
+ * been deleted in the meantime, so it removes them before it adopts the watermark. That destroys data if the watermark
+ * is a lie, so a peer's watermark has no effect until the {@link WatermarkFollower} has confirmed it.
  *
  * <p>Each group raises its own watermark, which covers all of its entries. Another group's watermark therefore affects
- * only swarm-scoped entries, and only if this agent could raise its own.
+ * only swarm-scoped entries, and only if this agent lacks nothing of its own group up to it.
  */
-final class Watermarks implements KeyExpirer.Completeness {
+final class Watermarks {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    private static final int STEPS = 8;
-    private static final long NO_OUTAGE = Long.MAX_VALUE;
 
+    private final Gossip gossip;
     private final AgentContext local;
-    private final GossipSettings settings;
-    private final Extension extension;
-    private long intactSinceNanos = Long.MIN_VALUE;
-    private long agreedNanos = Long.MIN_VALUE / 2;
 
-    /** When the current or recent outage of members or groups began, in Unix milliseconds. */
-    private long outageMillis = NO_OUTAGE;
-
-    /** Null until a peer shows a higher watermark. */
+    /** Null until a peer shows a higher watermark, or sends an entry below this agent's. */
     private @Nullable WatermarkFollower follower;
 
-    Watermarks(AgentContext local, GossipSettings settings, Extension extension) {
-        this.local = local;
-        this.settings = settings;
-        this.extension = extension;
-    }
-
-    /** Records that a group member has the same root. */
-    void agreed() {
-        agreedNanos = local.nowNanos();
-    }
-
-    int prefetch() {
-        return (int) agreedNanos;
+    Watermarks(Gossip gossip) {
+        this.gossip = gossip;
+        this.local = gossip.local();
     }
 
     /** Returns the watermark of a peer that sends entries. An implausible one counts as none. */
@@ -64,17 +43,15 @@ final class Watermarks implements KeyExpirer.Completeness {
 
     /** Returns a peer's watermark in a repair. One that this agent would not follow is capped at the local one. */
     long forRepair(DatagramReader header, Reply reply) {
-        if (reply.reach() == Scope.GROUP || extension.followsWatermarkOf(header.group())) {
+        if (reply.reach() == Scope.GROUP || gossip.extension().followsWatermarkOf(header.group())) {
             return observe(header);
         }
-        return followsOtherGroups() || awaitsListing(header, reply)
-                ? validated(header)
-                : Math.min(validated(header), local.state().watermark());
-    }
-
-    /** Returns whether this agent lacks nothing of its own group, and may therefore follow the watermark of others. */
-    boolean followsOtherGroups() {
-        return settled() && extension.allGroupsReachable();
+        long theirs = validated(header);
+        return theirs <= local.state().watermark()
+                        || theirs <= gossip.retention().followable()
+                        || awaitsListing(header, reply)
+                ? theirs
+                : local.state().watermark();
     }
 
     private long observe(DatagramReader header) {
@@ -88,7 +65,7 @@ final class Watermarks implements KeyExpirer.Completeness {
     private WatermarkFollower follower() {
         WatermarkFollower known = follower;
         if (known == null) {
-            known = new WatermarkFollower(local, this, extension, settings.intervalNanos());
+            known = new WatermarkFollower(gossip);
             follower = known;
         }
         return known;
@@ -100,16 +77,23 @@ final class Watermarks implements KeyExpirer.Completeness {
 
     private long validated(DatagramReader header) {
         long theirs = header.watermark();
-        if (theirs <= Version.NEVER) {
-            return Version.NEVER;
-        }
-        return isPlausible(theirs) ? theirs : Version.NEVER;
+        return theirs > Version.NEVER && isPlausible(theirs) ? theirs : Version.NEVER;
     }
 
     /** Returns whether a correct clock could have produced a watermark at this version. */
     private boolean isPlausible(long version) {
+        GossipSettings settings = gossip.settings();
         long latestNanos = local.wallNanos() + settings.driftNanosMax() - settings.tombstoneNanos();
         return Version.millis(version) <= latestNanos / NANOS_PER_MILLI;
+    }
+
+    /** Drops the agent's own watermark if it is implausible. Peers ignore it, and it may be above new writes. */
+    void checkOwn() {
+        long own = local.state().watermark();
+        if (own != Version.NEVER && !isPlausible(own)) {
+            local.state(local.state().carried());
+            local.observe(new CollectionEvent.WatermarkReset(own));
+        }
     }
 
     /**
@@ -121,6 +105,11 @@ final class Watermarks implements KeyExpirer.Completeness {
         return entry.version() <= higher && theirs < higher;
     }
 
+    /** Returns whether a quorum has confirmed a higher watermark, which the agent has yet to adopt. */
+    boolean isFollowing() {
+        return confirmed() != Version.NEVER;
+    }
+
     /**
      * Returns the confirmed watermark above the local one. It ends with its poll: if every agent that had it is gone,
      * what they collected is unknown, and the others must still be able to converge.
@@ -130,12 +119,17 @@ final class Watermarks implements KeyExpirer.Completeness {
         return poll == null ? Version.NEVER : poll.confirmed();
     }
 
-    private boolean isStale(long nanos) {
-        return local.nowNanos() - nanos > settings.quietIntervalNanosMax();
+    /** Returns the entries that are missing from the state until the current poll ends, or null. */
+    @Nullable
+    State setAside() {
+        return follower == null ? null : follower.setAside();
     }
 
-    /** Handles a received entry that was applied. */
+    /** Handles an entry that was received or put back. */
     void applied(Entry entry) {
+        if (entry.version() <= local.state().watermark()) {
+            follower().onRescued(entry);
+        }
         WatermarkPoll poll = poll();
         if (poll != null && isPlausible(entry.version())) {
             poll.voidMatches();
@@ -147,9 +141,17 @@ final class Watermarks implements KeyExpirer.Completeness {
         return follower != null && follower.onResponse(exchange, validated(header), header, reply);
     }
 
+    /** Handles a peer's history, which a poll may have requested. */
+    void onHistory(History history, DatagramReader header, Reply reply) {
+        WatermarkPoll poll = poll();
+        if (poll != null) {
+            poll.onHistory(history, header.sender(), reply);
+        }
+    }
+
     /** Handles matching roots. A swarm root includes no watermark, so there may still be one to follow. */
     void onSame(DatagramReader header, Scope reach) {
-        if (reach == Scope.SWARM && extension.followsWatermarkOf(header.group())) {
+        if (reach == Scope.SWARM && gossip.extension().followsWatermarkOf(header.group())) {
             observe(header);
         }
     }
@@ -166,100 +168,8 @@ final class Watermarks implements KeyExpirer.Completeness {
         follower().onLacking(entries, header, reply);
     }
 
-    /**
-     * Handles the timer of the follower.
-     *
-     * @param deadSinceMillis the earliest time of death among the dead members
-     */
-    void fire(Repair repair, long deadSinceMillis) {
-        outageMillis = Math.min(outageMillis, deadSinceMillis);
-        follower().fire(repair);
-    }
-
-    /**
-     * Returns whether a watermark may be adopted without a quorum. It must be a step, so that a liar cannot keep moving
-     * it, and well before every outage, so that it covers no entry which only unreachable agents have.
-     */
-    boolean isHarmless(long watermark) {
-        long millis = Version.millis(watermark);
-        return watermark == stepBefore((millis + 1) * NANOS_PER_MILLI - 1)
-                && millis <= outageMillis - settings.tombstoneNanos() / NANOS_PER_MILLI / 2;
-    }
-
-    /** Returns the latest watermark that agents compute for a time. */
-    private long stepBefore(long nanos) {
-        long step = Math.max(1, settings.tombstoneNanos() / STEPS);
-        return nanos <= 0 ? Version.NEVER : Version.of(nanos / step * step / NANOS_PER_MILLI, 0);
-    }
-
-    /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
-    void slept(long nanos) {
-        if (nanos > settings.quietIntervalNanosMax()) {
-            intactSinceNanos = local.nowNanos();
-            outageMillis = Math.min(outageMillis, local.nowMillis() - nanos / NANOS_PER_MILLI);
-        }
-    }
-
-    /**
-     * Raises the watermark if there are tombstones to collect and the swarm has been intact for a retention period.
-     * Before that, an agent that is back from an outage or partition may have missed deletions, and may match peers
-     * that missed them too.
-     */
-    void raise() {
-        if (intactSinceNanos == Long.MIN_VALUE || mayLackEntries()) {
-            intactSinceNanos = local.nowNanos();
-            outageMillis = Math.min(outageMillis, local.nowMillis());
-        } else if (outageMillis != NO_OUTAGE && isComplete()) {
-            outageMillis = NO_OUTAGE;
-        }
-        if (settled() && confirmed() == Version.NEVER) {
-            long retention = settings.tombstoneNanos();
-            extension.onSettled(Version.millis(stepBefore(local.wallNanos() - retention)), retention / NANOS_PER_MILLI);
-        }
-        State state = local.state();
-        State collected = state.tombstones() == 0 ? state : collected();
-        if (collected.tombstones() < state.tombstones()) {
-            local.state(collected);
-            local.observe(
-                    new Event.TombstonesCollected(state.tombstones() - collected.tombstones(), collected.watermark()));
-        }
-    }
-
-    /** Raises the watermark under the same conditions, even if no tombstone is collected. */
-    void raiseWithoutTombstones() {
-        raise();
-        local.state(collected());
-    }
-
-    /** Returns the state under the highest watermark that this agent may set by itself. */
-    private State collected() {
-        return settled() && confirmed() == Version.NEVER
-                ? local.state().collect(stepBefore(local.wallNanos() - settings.tombstoneNanos()))
-                : local.state();
-    }
-
-    /** Returns whether an unreachable agent may have entries that this one lacks. Without peers, that is unknown. */
-    private boolean mayLackEntries() {
-        return local.roster().dead() > 0 || local.peers() == 0 || !extension.allGroupsReachable();
-    }
-
-    /** Returns whether the group has been intact for a retention period, and this agent is in sync with it. */
-    private boolean settled() {
-        return intactFor(settings.tombstoneNanos());
-    }
-
-    /**
-     * Requires a shorter intact period than {@link #settled}, so that an expired key is deleted before the watermark
-     * passes its tombstone.
-     */
-    @Override
-    public boolean isComplete() {
-        return intactFor(settings.tombstoneNanos() / STEPS);
-    }
-
-    private boolean intactFor(long nanos) {
-        return intactSinceNanos != Long.MIN_VALUE
-                && local.nowNanos() - intactSinceNanos >= nanos
-                && !isStale(agreedNanos);
+    /** Handles the timer of the follower. */
+    void fire() {
+        follower().fire();
     }
 }

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param quorum how many of them include an honest one, if at most a third of all agents lie
  * @param reach the scope that they share with this agent
+ * @param ceiling the highest watermark that they can confirm
+ * @param recounted whether the quorum must grow with the roster
  */
-record Witnesses(List<Peer> peers, int quorum, Scope reach) {
+record Witnesses(List<Peer> peers, int quorum, Scope reach, long ceiling, boolean recounted) {
     /** Up to this many peers are all witnesses. Of more, this many are drawn. */
     static final int SAMPLE_MAX = 128;
 
@@ -55,13 +57,22 @@ record Witnesses(List<Peer> peers, int quorum, Scope reach) {
                 .filter(member -> member.status().live())
                 .map(member -> new Peer(member.id(), member.address()))
                 .toList();
-        return new Witnesses(live, quorumOf(roster), reach);
+        return new Witnesses(live, quorumOf(roster), reach, Long.MAX_VALUE, reach == Scope.GROUP);
+    }
+
+    /** Returns these witnesses with a quorum of a third of them. Under churn the dead may outnumber them for ever. */
+    Witnesses withoutDead() {
+        return new Witnesses(peers, (peers.size() + 1) / 3 + 1, reach, ceiling, false);
+    }
+
+    Witnesses upTo(long watermark) {
+        return new Witnesses(peers, quorum, reach, watermark, recounted);
     }
 
     /** Selects agents of other groups. They are no uniform sample, so the quorum is seven eighths of them. */
     static Witnesses ofOutsiders(TreeLinks links) {
         List<Peer> peers =
                 links.outsiders(OUTSIDERS_MAX).stream().limit(OUTSIDERS_MAX).toList();
-        return new Witnesses(peers, Math.max(1, peers.size() - peers.size() / 8), Scope.SWARM);
+        return new Witnesses(peers, Math.max(1, peers.size() - peers.size() / 8), Scope.SWARM, Long.MAX_VALUE, false);
     }
 }

@@ -9,6 +9,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.HybridClock;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -135,6 +136,7 @@ public final class AgentContext {
 
     /** Replaces the roster within the same group. */
     public void roster(Roster next) {
+
         roster = next;
     }
 
@@ -226,12 +228,11 @@ public final class AgentContext {
         pending().entries().add(new PendingActions.Write(key, value, scope, false));
     }
 
-    /** Queues a swarm-scoped write that has already been acknowledged. It runs even if the agent is busy or leaving. */
-    public void writeAcknowledged(Bytes key, Bytes value) {
-        pending().entries().add(new PendingActions.Write(key, value, Scope.SWARM, true));
+    /** Queues a write that has already been acknowledged. It runs even if the agent is busy or leaving. */
+    public void writeAcknowledged(Bytes key, @Nullable Bytes value, Scope scope) {
+        pending().entries().add(new PendingActions.Write(key, value, scope, true));
     }
 
-    /** Returns whether any action is queued. */
     public boolean hasPending() {
         return pending != null;
     }
@@ -241,10 +242,11 @@ public final class AgentContext {
     }
 
     public void state(State next) {
+        assert next.watermark() >= state.watermark() || next.watermark() == Version.NEVER : "the watermark fell";
+
         state = next;
     }
 
-    /** Returns the root hash of the entire state. */
     public Hash root() {
         return root(Scope.GROUP);
     }
@@ -386,6 +388,7 @@ public final class AgentContext {
     }
 
     public void schedule(long delayNanos, long token) {
+        assert delayNanos >= 0 : "a timer in the past";
         host.schedule(delayNanos, token);
     }
 

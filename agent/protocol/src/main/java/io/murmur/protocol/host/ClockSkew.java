@@ -33,6 +33,7 @@ public final class ClockSkew {
     private long followedNanos;
     private long skewNanos;
     private boolean followed;
+    private long steppedNanos;
     private long pendingSinceNanos = NEVER;
 
     /** The latest clock sample of some members, each as an offset from local input time. */
@@ -120,8 +121,23 @@ public final class ClockSkew {
      * @param aheadNanos the new offset of the wall clock from input time
      */
     public void onStep(long aheadNanos) {
+        long before = wallNanos();
+        long stepped = steppedNanos;
         wallAheadNanos = aheadNanos;
         evaluate(true);
+        steppedNanos = stepped; // following the peers may have undone the step
+        noteStepFrom(before);
+    }
+
+    private void noteStepFrom(long beforeNanos) {
+        if (Math.abs(wallNanos() - beforeNanos) > driftNanosMax / 2) {
+            steppedNanos = local.nowNanos();
+        }
+    }
+
+    /** Returns the input time at which the time that this agent uses last jumped, or 0. */
+    public long steppedNanos() {
+        return steppedNanos;
     }
 
     long wallAheadNanos() {
@@ -171,11 +187,15 @@ public final class ClockSkew {
         if (pendingSinceNanos == NEVER) {
             pendingSinceNanos = local.nowNanos();
         }
-        if (immediately || local.nowNanos() - pendingSinceNanos >= CONFIRM_NANOS) {
+        // a delayed datagram cannot make this clock look behind, and writes in the meantime would be too old
+        boolean behind = skewNanos == 0 && found < -driftNanosMax && table == timestamps;
+        if (immediately || behind || local.nowNanos() - pendingSinceNanos >= CONFIRM_NANOS) {
+            long before = wallNanos();
             pendingSinceNanos = NEVER;
             skewNanos = found;
             followed = table == timestamps && (found < 0 || differences.length > 1);
             followedNanos = followed ? -found : 0;
+            noteStepFrom(before);
             local.observe(new Event.ClockChanged(found == 0 ? ClockChange.AGREES : ClockChange.DIFFERS, found));
         }
     }

@@ -149,7 +149,7 @@ public sealed interface Event {
     /** An entry expired. It is still stored, but must be hidden from readers. */
     record EntryExpired(Entry entry) implements Event {}
 
-    /** An entry that expired with its owner is visible again, because the owner was only partitioned. */
+    /** An entry is visible again: its owner was only partitioned, or it was rescued from a higher watermark. */
     record EntryRevived(Entry entry) implements Event {}
 
     /** A local write was rejected. */

@@ -108,11 +108,21 @@ public interface Extension {
     }
 
     /**
-     * Returns whether every group is reachable, as far as this protocol knows. Tombstones are not collected otherwise.
+     * Returns whether every group is reachable, as far as this protocol knows. Otherwise tombstones are held back.
      * Called in every gossip round.
      */
     default boolean allGroupsReachable() {
         return true;
+    }
+
+    /** Returns how long an unreachable group is remembered. */
+    default long forgetNanos() {
+        return 0;
+    }
+
+    /** Returns whether an entry that the swarm never had would have no effect any more. */
+    default boolean isObsolete(Entry entry) {
+        return false;
     }
 
     /**

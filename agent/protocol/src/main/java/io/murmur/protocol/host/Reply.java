@@ -77,6 +77,13 @@ public final class Reply {
         messages.forEach(this::add);
     }
 
+    /** Starts a new datagram unless the open one has room for this many bytes. */
+    public void reserve(int bytes) {
+        if (datagram().remaining() < bytes) {
+            flush();
+        }
+    }
+
     /** Adds the response to a digest. Most datagrams contain nothing else, so this avoids allocating a message. */
     public void compared(int exchange, boolean same) {
         if (!datagram().compared(exchange, same)) {

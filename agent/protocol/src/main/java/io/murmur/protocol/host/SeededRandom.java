@@ -50,4 +50,13 @@ public final class SeededRandom {
     public long jittered(long nanos) {
         return nanos - nanos / 10 + (long) (nextDouble() * nanos / 5);
     }
+
+    /**
+     * Returns a wait of up to {@code nanos} before a task that one agent can do for all. Exponentially more waits end as
+     * time passes, so the first is well ahead of the others in a swarm of any size.
+     */
+    public long staggered(long nanos) {
+        double logAgents = 14; // of a million
+        return (long) (StrictMath.log1p(nextDouble() * StrictMath.expm1(logAgents)) / logAgents * nanos);
+    }
 }

@@ -542,6 +542,11 @@ public final class Membership implements Piggyback {
     }
 
     @Override
+    public long forgetNanos() {
+        return settings.forgetNanos();
+    }
+
+    @Override
     public long delayNanos() {
         return claims.delayNanos();
     }

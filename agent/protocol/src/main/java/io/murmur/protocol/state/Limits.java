@@ -28,6 +28,9 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
     /** The hard limits on keys and values, with up to 1,048,576 entries and 256 MiB. */
     public static final Limits DEFAULT = new Limits(KEY_BYTES_CEILING, VALUE_BYTES_CEILING, 1 << 20, 256L << 20);
 
+    /** Limits that admit any state. */
+    static final Limits UNLIMITED = new Limits(KEY_BYTES_CEILING, VALUE_BYTES_CEILING, ENTRIES_CEILING, Long.MAX_VALUE);
+
     /** Creates limits without a memory bound. */
     public Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long stateBytesMax) {
         this(keyBytesMax, valueBytesMax, entriesMax, stateBytesMax, Long.MAX_VALUE);
@@ -44,6 +47,13 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
     /** Estimates the memory that entries occupy. */
     public static long memoryBytes(int entries, long bytes) {
         return bytes + (long) entries * ENTRY_OVERHEAD_BYTES;
+    }
+
+    /** Returns the fraction of the tightest limit that entries take. */
+    public double fill(int entries, long bytes) {
+        return Math.max(
+                (double) entries / entriesMax,
+                Math.max((double) bytes / stateBytesMax, (double) memoryBytes(entries, bytes) / memoryBytesMax));
     }
 
     /** Returns whether an entry's key and value are within the limits. */

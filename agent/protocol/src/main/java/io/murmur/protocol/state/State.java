@@ -38,6 +38,7 @@ public final class State {
 
     private State(
             Trie<Entry> trie, long watermark, Root root, long bytes, int tombstones, Lineage lineage, Limits limits) {
+        assert tombstones >= 0 && tombstones <= trie.size() && bytes >= 0 : "entries are miscounted";
         this.trie = trie;
         this.watermark = watermark;
         this.root = root;
@@ -51,6 +52,11 @@ public final class State {
     public static State empty(Limits limits) {
         return new State(
                 Trie.empty(), Version.NEVER, new Root(Trie.empty(), Version.NEVER), 0, 0, Lineage.NONE, limits);
+    }
+
+    /** Returns a state with these entries, and no limits but the hard ones. */
+    public static State of(List<Entry> entries) {
+        return empty(Limits.UNLIMITED).apply(entries);
     }
 
     /** Returns {@link Hasher#root} of {@link #trie} and {@link #watermark}, computed lazily. */
@@ -93,6 +99,13 @@ public final class State {
     /** Returns the version up to which tombstones have been collected, or {@link Version#NEVER}. */
     public long watermark() {
         return watermark;
+    }
+
+    /** Returns the highest version of any entry, or the watermark if that is higher. Scans the state. */
+    public long lastVersion() {
+        long[] last = {watermark};
+        trie.forEach(entry -> last[0] = Math.max(last[0], entry.version()));
+        return last[0];
     }
 
     /** Returns the entries by trie position. */
@@ -258,6 +271,11 @@ public final class State {
      */
     public State carried() {
         return watermark == Version.NEVER ? this : without(List.of(), Version.NEVER);
+    }
+
+    /** Returns this state with another's entries where they are newer, whatever the watermarks and the limits. */
+    public State including(State other) {
+        return join(other.without(List.of(), watermark));
     }
 
     /** Removes entries without leaving tombstones. Safe only for entries that no other agent can have accepted. */

@@ -220,6 +220,25 @@ public final class Swarm {
         act(index, agent -> agent.start(nowNanos, SeedList.of(where)));
     }
 
+    /** Restarts a stopped agent as a host does: with all that it has saved, or as a new agent under the same id. */
+    public void reboot(int index, boolean withDisk, int... seeds) {
+        Node before = nodes.get(index);
+        Member member = member(index).with(before.local.self().incarnation() + 1, Status.ALIVE);
+        State state = withDisk ? before.agent.stateToSave() : emptyState();
+        long last = withDisk ? before.agent.lastVersion() : 0;
+        nodes.set(index, create(member, Roster.of(List.of(member)), state, before.life + 1, 0, last));
+        act(index, agent -> {
+            if (withDisk) {
+                agent.sync().restore(before.agent.sync().history());
+            }
+            agent.clock(nowNanos, 0, clocks.getOrDefault(index, 0L));
+            agent.start(
+                    nowNanos,
+                    SeedList.of(IntStream.of(seeds).mapToObj(Swarm::address).toList()));
+            agent.restoreDead(nowNanos, withDisk ? before.agent.dead() : List.of());
+        });
+    }
+
     /** Restarts a stopped agent with its state and its last version. */
     public void resume(int index, long incarnation, int... seeds) {
         Node before = nodes.get(index);

@@ -14,7 +14,7 @@ public final class HealthDocuments {
      * The agent's health.
      *
      * @param live true until the agent has left the swarm
-     * @param ready whether it has joined the swarm and can serve requests
+     * @param ready whether it has joined the swarm, has synchronised with it, and can serve requests
      * @param lifecycle {@code new}, {@code joining}, {@code ready}, {@code silent}, {@code leaving} or {@code left}
      * @param members the number of live agents that it knows, including itself
      * @param entries the number of entries that it stores
@@ -23,6 +23,7 @@ public final class HealthDocuments {
      * @param status {@code ok}, or {@code degraded} while there is any trouble
      * @param troubles the agent's current health problems
      * @param provenSenders whether it accepts only datagrams that prove their sender: {@code security.envelopeMin} is 3
+     * @param progress what the agent is waiting for, while it is {@code joining}
      */
     public record HealthDocument(
             boolean live,
@@ -34,7 +35,8 @@ public final class HealthDocuments {
             String swarmRoot,
             String status,
             List<TroubleDocument> troubles,
-            @Nullable Boolean provenSenders) {}
+            @Nullable Boolean provenSenders,
+            @Nullable String progress) {}
 
     /**
      * A health problem of the agent.

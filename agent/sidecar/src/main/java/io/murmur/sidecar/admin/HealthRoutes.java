@@ -4,6 +4,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.admin.HealthDocuments.TroubleDocument;
+import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Encodings;
 import io.murmur.sidecar.http.Route;
@@ -54,7 +55,7 @@ public final class HealthRoutes {
     private ApiResponse response(View view, StateHashes.Roots hashes, boolean liveness) {
         List<TroubleDocument> troubles =
                 node.troubles().active().stream().map(TroubleDocument::of).toList();
-        Lifecycle stage = node.stage(view);
+        Lifecycle stage = view.stage();
         boolean ready = stage == Lifecycle.READY && node.troubles().ready();
         boolean live = view.lifecycle() != Lifecycle.LEFT;
         HealthDocument document = new HealthDocument(
@@ -67,7 +68,19 @@ public final class HealthRoutes {
                 hashes.swarm(),
                 troubles.isEmpty() ? "ok" : "degraded",
                 troubles,
-                node.config().security().envelopeMin() == Envelope.PAIRED);
+                node.config().security().envelopeMin() == Envelope.PAIRED,
+                stage == Lifecycle.JOINING ? progress(view) : null);
         return ApiResponse.json((liveness ? live : ready) ? 200 : 503, document);
+    }
+
+    private String progress(View view) {
+        if (view.lifecycle() == Lifecycle.JOINING) {
+            return "waiting for a seed to respond";
+        }
+        String held = "synchronising with its peers: " + view.state().size() + " entries so far";
+        if (!node.troubles().reason(Trouble.MEMORY).isEmpty()) {
+            return held + ", and no capacity for the others";
+        }
+        return view.roster().live() == 1 ? held + ", and no peer responds" : held;
     }
 }

@@ -12,6 +12,8 @@ public enum Trouble {
     IDENTITY(true),
     /** The agent is at or near its memory limits. */
     MEMORY(true),
+    /** The swarm is short of capacity, and has collected tombstones that an absent member or group may lack. */
+    RETENTION(true),
     /** Datagrams arrive that none of the agent's keys decrypts. */
     KEY(true),
     /** No seed has responded yet. */

@@ -206,6 +206,11 @@ public final class Entries {
         return owned == null ? entry.scope() == Scope.SWARM && hasOwnRoutes(entry.keyBytes()) : owned.isReserved();
     }
 
+    /** Returns whether an application wrote an entry, directly or as a change to a value that merges. */
+    static boolean isOfApplication(Entry entry) {
+        return !isReserved(entry) || PartKey.isPart(entry);
+    }
+
     /** Returns whether a key belongs to a value that merges or to an aggregate. */
     static boolean hasOwnRoutes(byte[] key) {
         return key.length > 0 && key[0] == 0 && (PartKey.isPart(key) || AggregateKey.matches(key));

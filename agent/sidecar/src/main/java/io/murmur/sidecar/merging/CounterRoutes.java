@@ -2,12 +2,15 @@ package io.murmur.sidecar.merging;
 
 import io.murmur.config.Config;
 import io.murmur.hierarchical.merging.MergingValues;
+import io.murmur.hierarchical.merging.ValueChange;
+import io.murmur.hierarchical.merging.ValueWriter;
 import io.murmur.hierarchical.merging.counter.AddOutcome;
 import io.murmur.hierarchical.merging.counter.Counter;
 import io.murmur.hierarchical.merging.counter.CounterWriter;
 import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.ValueKind;
 import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes.MergingKind;
 import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.sidecar.feature.Feature;
@@ -30,6 +33,7 @@ import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.watch.Watches;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +82,12 @@ public final class CounterRoutes implements Feature {
                                 ProblemKind.OVERFLOW,
                                 ProblemKind.ID_REUSED,
                                 ProblemKind.COUNTERS),
+                Route.delete(PATH, this::delete)
+                        .summary("Deletes the additions to a counter that this agent has, and frees its name.")
+                        .parameters(Parameter.COPIES, Parameter.WITHIN)
+                        .responds(CounterDocument.class)
+                        .writesEntries()
+                        .problems(ProblemKind.WRONG_KIND),
                 Route.get(PATH + "/watch", this::watch)
                         .summary("Watches a counter, as server-sent events.")
                         .responds(new Route.Event(
@@ -93,6 +103,30 @@ public final class CounterRoutes implements Feature {
         List<Part> proved = counter.parts().stream().limit(PROOFS_MAX).toList();
         return ApiResponse.json(
                 200, CounterDocument.of(name, counter, proof ? MergingRequests.proofs(view, proved) : null));
+    }
+
+    /** Responds with the counter as it was. The number of batches is fixed, because additions may continue. */
+    private ApiResponse delete(ApiRequest request) throws ApiException {
+        String name = MergingRequests.name(request);
+        int copies = request.number(Parameter.COPIES);
+        Duration within = request.duration(Parameter.WITHIN);
+        Counter counter = Counter.read(currentView(name).parts(), name);
+        List<Entry> tombstones = new ArrayList<>();
+        try {
+            for (long left = counter.inOrderOfDeletion().count(); left > 0; left -= ValueWriter.DELETIONS_MAX) {
+                tombstones.addAll(requests.write(new ValueChange.DeleteCounter(name), request.creation()));
+            }
+            for (Entry tombstone : tombstones) {
+                requests.entries().awaitCopies(tombstone, copies, within);
+            }
+            return ApiResponse.json(200, CounterDocument.of(name, counter, null))
+                    .wrote(List.of(name));
+        } catch (ApiException e) {
+            if (tombstones.isEmpty()) {
+                throw e;
+            }
+            return ApiResponse.problem(e.problem()).wrote(List.of(name));
+        }
     }
 
     private ApiResponse watch(ApiRequest request) throws ApiException {

@@ -120,7 +120,8 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
         }
     }
 
-    private List<Entry> write(ValueChange change, Creation creation) throws ApiException {
+    /** Returns the entries that a change wrote, which may be none only for the deletion of a counter. */
+    List<Entry> write(ValueChange change, Creation creation) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
             Entries.requireAdmitted(node);
@@ -138,6 +139,7 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
         return switch (outcome) {
             case ChangeOutcome.Written(List<Entry> written) -> written;
             case ChangeOutcome.Unchanged(Part current) -> List.of(current.entry());
+            case ChangeOutcome.Absent() when change instanceof ValueChange.DeleteCounter -> List.of();
             case ChangeOutcome.Absent() -> throw absent(change.kind(), change.name());
             case ChangeOutcome.WrongKind(ValueKind actual) -> throw wrongKind(change.kind(), change.name(), actual);
             case ChangeOutcome.TooManyElements() ->

@@ -39,10 +39,6 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     /** The cache must hold what the {@link SealWorker} verifies in advance. */
     private static final int SIGNATURES_MIN = 1_024;
 
-    /** Limits that admit anything an agent can have saved. */
-    private static final Limits UNLIMITED =
-            new Limits(Limits.KEY_BYTES_CEILING, Limits.VALUE_BYTES_CEILING, Limits.ENTRIES_CEILING, Long.MAX_VALUE);
-
     /** Returns the agent's own member record. */
     Member self(Address address, long incarnation) {
         Zone zone = new Zone(config.agent().zone());
@@ -74,7 +70,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         }
         State state = state(restored, heap.entries(), false).collect(restored.watermark());
         State home = state(restored, heap.home(), true);
-        host.start(identity, config, tools, state, home, seeds, restored.dead(), extension);
+        host.start(identity, config, tools, state, home, seeds, restored, extension);
     }
 
     private Signer signer() {
@@ -89,6 +85,6 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         List<Entry> entries = restored.entries().stream()
                 .filter(entry -> (entry.scope() == Scope.AGENT) == home && entry.isAuthorised())
                 .toList();
-        return State.empty(limits).join(State.empty(UNLIMITED).apply(entries));
+        return State.empty(limits).join(State.of(entries));
     }
 }

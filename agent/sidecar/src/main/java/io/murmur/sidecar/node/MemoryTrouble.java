@@ -49,8 +49,6 @@ public final class MemoryTrouble implements Observer {
     }
 
     private static boolean isFilled(State state, Limits limits, int sixteenths) {
-        return state.size() > limits.entriesMax() / 16.0 * sixteenths
-                || state.bytes() > limits.stateBytesMax() / 16.0 * sixteenths
-                || Limits.memoryBytes(state.size(), state.bytes()) > limits.memoryBytesMax() / 16.0 * sixteenths;
+        return limits.fill(state.size(), state.bytes()) > sixteenths / 16.0;
     }
 }

@@ -14,7 +14,6 @@ import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
-import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
@@ -30,6 +29,7 @@ import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.ContentStore;
+import io.murmur.sidecar.store.RestoredState;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.sidecar.transport.DatagramPort;
@@ -127,7 +127,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             State state,
             State home,
             SeedList seeds,
-            List<Departure> dead,
+            RestoredState restored,
             Extension.Factory extension) {
         Roster roster = Roster.of(List.of(identity.member()));
         Agent running = new Agent(identity, config.settings(), this, tools, roster, state, home, extension);
@@ -136,8 +136,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         timers.clear();
         deferred.clear();
         channel.seeds(seeds.addresses());
+        if (restored.history() != null) {
+            running.sync().restore(restored.history());
+        }
         running.start(time.now(running), seeds);
-        running.restoreDead(time.now(running), dead);
+        running.restoreDead(time.now(running), restored.dead());
         settle();
     }
 

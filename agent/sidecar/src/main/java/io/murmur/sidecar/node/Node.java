@@ -52,7 +52,7 @@ public final class Node implements AutoCloseable {
     private final NettyHost host;
     private final AgentStart start;
     private final Seeds seeds;
-    private final CatchUp catchUp;
+
     private final BackgroundTasks tasks;
     private final LargeValues values;
     private final OpenRequests requests;
@@ -81,7 +81,7 @@ public final class Node implements AutoCloseable {
         this.host = host;
         this.start = start;
         this.seeds = observers.seeds();
-        this.catchUp = observers.catchUp();
+
         this.self = self;
         this.tasks = observers.tasks();
         this.values = new LargeValues(store.contents(), observers.requests().contents(), this::view);
@@ -182,11 +182,6 @@ public final class Node implements AutoCloseable {
     /** Returns whether the agent has ever joined its swarm. Until then, a missing key proves nothing. */
     public boolean hasJoined() {
         return seeds.joined();
-    }
-
-    /** Returns the lifecycle of a view, except that the agent counts as joining until it has the swarm's entries. */
-    public Lifecycle stage(View view) {
-        return catchUp.stage(view.lifecycle(), view.roster().live());
     }
 
     public Config config() {

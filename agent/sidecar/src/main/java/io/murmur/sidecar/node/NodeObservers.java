@@ -16,8 +16,7 @@ record NodeObservers(
         NetworkWatch network,
         PatternWatch patterns,
         IdentityTrouble identity,
-        Seeds seeds,
-        CatchUp catchUp) {
+        Seeds seeds) {
 
     static NodeObservers of(Config config, Store store, Troubles troubles) {
         return new NodeObservers(
@@ -27,8 +26,7 @@ record NodeObservers(
                 new NetworkWatch(System::nanoTime),
                 new PatternWatch(System::nanoTime, InstantSource.system()),
                 new IdentityTrouble(troubles),
-                new Seeds(config.agent().join(), store.restored().peers()),
-                new CatchUp(System::nanoTime));
+                new Seeds(config.agent().join(), store.restored().peers()));
     }
 
     /** Returns an observer that notifies the given ones first, and then these. */
@@ -43,7 +41,7 @@ record NodeObservers(
         all.add(new TopologyTrouble(troubles, config.hierarchical()));
         all.add(identity);
         all.add(seeds);
-        all.add(catchUp);
+
         return Observer.of(all);
     }
 }

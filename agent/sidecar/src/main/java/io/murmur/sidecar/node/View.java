@@ -8,6 +8,7 @@ import io.murmur.hierarchical.merging.part.Parts;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param tree the agent's view of the group tree, or null in a flat swarm
  * @param legacy the evidence of agents that look for tags and services under scope {@code swarm}; empty if there are none
  * @param indexed null if the agent has never had a part of a value that merges
+ * @param synchronised whether the agent has had its peers' state at least once since it started
+ * @param setAside the entries that are missing from {@code state} while the agent follows a watermark, or null
  */
 public record View(
         State state,
@@ -46,7 +49,10 @@ public record View(
         ExpiryIndex ends,
         @Nullable TreeView tree,
         List<LegacyEvidence> legacy,
-        @Nullable Parts indexed) {
+        @Nullable Parts indexed,
+        boolean synchronised,
+        History history,
+        @Nullable State setAside) {
     private static final int CONTACTS_MAX = 3;
 
     static View of(Agent agent, @Nullable TreeView tree) {
@@ -60,7 +66,10 @@ public record View(
                 agent.expiries(),
                 tree,
                 legacyOf(agent),
-                agent.extension() instanceof MergingExtension merging ? merging.parts() : null);
+                agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
+                agent.sync().isSynchronised(),
+                agent.sync().history(),
+                agent.setAside());
     }
 
     /** Returns the parts of the values that merge in {@link #state}. */
@@ -81,7 +90,16 @@ public record View(
     SavedState savedState() {
         // members that leave at the same time may be restarting too, and the group needs them to elect a leader
         boolean keepsPeers = tree != null && lifecycle.leaving();
-        return new SavedState(state, home, roster, contacts(), keepsPeers, dead, lastVersion);
+        return new SavedState(stateToSave(), home, roster, contacts(), keepsPeers, dead, lastVersion, history);
+    }
+
+    private State stateToSave() {
+        return setAside == null ? state : state.including(setAside);
+    }
+
+    /** Returns the lifecycle, except that the agent counts as joining until it has the swarm's entries. */
+    public Lifecycle stage() {
+        return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
     }
 
     /** Returns true only if both views have the same {@link #savedState}. Heartbeats alone do not change that. */
@@ -92,6 +110,8 @@ public record View(
                 && roster == other.roster
                 && lifecycle == other.lifecycle
                 && lastVersion == other.lastVersion
+                && setAside == other.setAside
+                && history.equals(other.history)
                 && dead.equals(other.dead)
                 && contacts().equals(other.contacts());
     }
@@ -115,11 +135,11 @@ public record View(
     /** Returns the state from which the agent {@code self} can restart within this process. */
     RestoredState restored(Member self) {
         List<Entry> entries = new ArrayList<>();
-        state.trie().forEach(entries::add);
+        stateToSave().trie().forEach(entries::add);
         home.trie().forEach(entries::add);
         Member known = roster.find(self.id());
         long incarnation = (known == null ? self : known).incarnation();
-        return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), dead, entries);
+        return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), dead, entries, history);
     }
 
     /** Returns the state that contains a scope's entries. */
@@ -150,6 +170,9 @@ public record View(
                 && ends == agent.expiries()
                 && roster == agent.roster()
                 && lifecycle == agent.lifecycle()
+                && synchronised == agent.sync().isSynchronised()
+                && history.endMillis() == agent.sync().sharedMillis()
+                && setAside == agent.setAside()
                 && legacy.equals(legacyOf(agent));
     }
 }

@@ -27,6 +27,7 @@ import io.murmur.sidecar.event.ResponderRoutes;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.CollectionWatch;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.kv.EntryRoutes;
 import io.murmur.sidecar.kv.RequestKeys;
@@ -90,6 +91,7 @@ final class Features {
     private final Feed feed;
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
+    private final CollectionWatch collection;
     private final Refusals refusals;
     private final PassportAdmission admission;
     private final RevocationEntries revocationEntries;
@@ -110,6 +112,7 @@ final class Features {
         feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
+        collection = new CollectionWatch(config, troubles);
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
     }
@@ -119,6 +122,7 @@ final class Features {
         List<Observer> observers = new ArrayList<>(List.of(
                 feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
         observers.add(censusLog);
+        observers.add(collection);
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -150,6 +154,7 @@ final class Features {
         TagMatcher tags = new TagMatcher(services);
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
+        add(collection);
         Watches watches = add(new Watches(node, feed, keys));
         startMerging(new MergingRequests(node, entries, signals), watches);
         add(new TreeTroubles(node));

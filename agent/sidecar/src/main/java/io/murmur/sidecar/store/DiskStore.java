@@ -2,10 +2,12 @@ package io.murmur.sidecar.store;
 
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.voting.chain.DecisionStore;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.security.OwnerKey;
 import java.io.IOException;
@@ -36,6 +38,7 @@ public final class DiskStore implements Store, Saver.Source {
     private static final String INCARNATION = "incarnation";
     private static final String LAST_VERSION = "lastVersion";
     private static final String WATERMARK = "watermark";
+    private static final String HISTORY = "history";
 
     /** How long the event loop waits for a vote to be synced. A candidate retries after 50 ms. */
     private static final long VOTE_TIMEOUT_MILLIS = 25;
@@ -213,8 +216,19 @@ public final class DiskStore implements Store, Saver.Source {
         for (Entry entry : entries) {
             last = Math.max(last, entry.version());
         }
+        byte[] saved = facts.get(HISTORY);
+        History history = saved == null ? null : History.read(Bytes.of(saved));
+        if (saved != null && history == null) {
+            throw new CorruptException(HISTORY + " is malformed");
+        }
         return new RestoredState(
-                fact(INCARNATION, -1), last, fact(WATERMARK, Version.NEVER), file.peers(), file.dead(), entries);
+                fact(INCARNATION, -1),
+                last,
+                fact(WATERMARK, Version.NEVER),
+                file.peers(),
+                file.dead(),
+                entries,
+                history);
     }
 
     private long fact(String name, long otherwise) throws CorruptException {
@@ -337,6 +351,7 @@ public final class DiskStore implements Store, Saver.Source {
             if (saved != null) {
                 facts.put(LAST_VERSION, bytes(saved.lastVersion()));
                 facts.put(WATERMARK, bytes(saved.state().watermark()));
+                facts.put(HISTORY, saved.history().bytes().toArray());
             }
             snapshot = Map.copyOf(facts);
             written = Map.copyOf(elections);

@@ -1,10 +1,12 @@
 package io.murmur.sidecar.store;
 
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that an agent restores from its previous runs.
@@ -15,6 +17,7 @@ import java.util.List;
  * @param peers the addresses of members that it knew
  * @param dead the dead members that it was still waiting for
  * @param entries the entries of all scopes
+ * @param history null if an older release saved the state
  */
 public record RestoredState(
         long incarnation,
@@ -22,8 +25,9 @@ public record RestoredState(
         long watermark,
         List<Address> peers,
         List<Departure> dead,
-        List<Entry> entries) {
+        List<Entry> entries,
+        @Nullable History history) {
     /** The state on an agent's first run. */
     public static final RestoredState NOTHING =
-            new RestoredState(-1, Version.NEVER, Version.NEVER, List.of(), List.of(), List.of());
+            new RestoredState(-1, Version.NEVER, Version.NEVER, List.of(), List.of(), List.of(), History.NONE);
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.store;
 
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
@@ -16,6 +17,7 @@ import java.util.List;
  * @param keepsPeers whether the saved addresses stay as they are
  * @param dead the dead members that it still waits for
  * @param lastVersion the highest version that it has issued or seen
+ * @param history the periods in which other agents had its entries
  */
 public record SavedState(
         State state,
@@ -24,4 +26,5 @@ public record SavedState(
         List<Address> contacts,
         boolean keepsPeers,
         List<Departure> dead,
-        long lastVersion) {}
+        long lastVersion,
+        History history) {}

@@ -188,7 +188,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case CLOCK -> AgentTrouble.CLOCK;
             case OVERLOAD -> AgentTrouble.OVERLOAD;
             case IDENTITY -> AgentTrouble.IDENTITY;
-            case MEMORY -> AgentTrouble.MEMORY;
+            case MEMORY, RETENTION -> AgentTrouble.MEMORY;
             case KEY -> AgentTrouble.KEY;
             case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING -> AgentTrouble.KEYRING;

@@ -159,7 +159,7 @@ final class SyntheticSwarm implements AutoCloseable {
     }
 
     private HealthDocument health() {
-        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true);
+        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true, null);
     }
 
     /** Starts generating changes at this rate. */

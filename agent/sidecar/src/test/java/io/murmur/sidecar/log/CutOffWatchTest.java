@@ -3,6 +3,7 @@ package io.murmur.sidecar.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -30,6 +31,9 @@ class CutOffWatchTest {
                 ExpiryIndex.NONE,
                 null,
                 List.of(),
+                null,
+                true,
+                History.NONE,
                 null);
     }
 

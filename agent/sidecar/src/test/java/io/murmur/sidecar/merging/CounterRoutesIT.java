@@ -63,6 +63,20 @@ class CounterRoutesIT {
     }
 
     @Test
+    void aDeletionReturnsTheLastValueAndFreesTheName() throws Exception {
+        Sidecar agent = swarm.start();
+        Requests api = Requests.to(agent);
+        burst(agent);
+
+        String deleted = api.send(api.request("/v1/counters/jobs").DELETE()).body();
+
+        assertEquals(BURST, Json.read(deleted, CounterDocument.class).value().intValueExact());
+        assertEquals(0, value(agent));
+        assertEquals(200, api.send(api.request("/v1/counters/jobs").DELETE()).statusCode());
+        assertEquals(200, api.put("/v1/sets/jobs/elements/a", "").statusCode());
+    }
+
+    @Test
     void aRefusedAdditionChangesNothing() throws Exception {
         Sidecar agent = swarm.start();
         add(agent, "jobs", "{\"amount\": 5, \"id\": \"a\"}");

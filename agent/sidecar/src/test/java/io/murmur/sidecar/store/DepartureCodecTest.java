@@ -2,6 +2,7 @@ package io.murmur.sidecar.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -27,7 +28,8 @@ class DepartureCodecTest {
     private static List<Departure> saveAndRestore(Path folder, List<Departure> dead) throws StoreException {
         try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {
             Roster roster = Roster.of(dead.stream().map(Departure::member).toList());
-            store.track(() -> new SavedState(SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), false, dead, 0));
+            store.track(() -> new SavedState(
+                    SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), false, dead, 0, History.NONE));
             store.save();
         }
         try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
@@ -309,8 +310,8 @@ class DiskStoreTest {
     private List<Address> savePeers(Member peer, boolean keepsPeers) throws StoreException {
         try (DiskStore store = open()) {
             Roster roster = Roster.of(List.of(peer));
-            store.track(() ->
-                    new SavedState(SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), keepsPeers, List.of(), 0));
+            store.track(() -> new SavedState(
+                    SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), keepsPeers, List.of(), 0, History.NONE));
             store.saved().join();
         }
         try (DiskStore store = open()) {

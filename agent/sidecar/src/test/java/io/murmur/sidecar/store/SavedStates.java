@@ -1,5 +1,6 @@
 package io.murmur.sidecar.store;
 
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -18,7 +19,7 @@ final class SavedStates {
     private SavedStates() {}
 
     static SavedState of(State state, long lastVersion) {
-        return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), lastVersion);
+        return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), lastVersion, History.NONE);
     }
 
     /** Returns a state with entries of 100 bytes, whose values depend on the version. */

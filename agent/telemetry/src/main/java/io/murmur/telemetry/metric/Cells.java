@@ -33,6 +33,8 @@ public final class Cells {
     static final int MERGES_IGNORED = MERGES + 1;
     static final int COLLECTIONS = allocate(MurmurMetrics.STATE_COLLECTIONS, Series.PLAIN);
     static final int COLLECTED = allocate(MurmurMetrics.STATE_COLLECTED, Series.PLAIN);
+    static final int RESCUED = allocate(MurmurMetrics.STATE_RESCUED, Series.PLAIN, Presence.ONCE_COUNTED);
+    static final int DISCARDED = allocate(MurmurMetrics.STATE_DISCARDED, Series.PLAIN, Presence.ONCE_COUNTED);
     static final int FETCHES = allocate(MurmurMetrics.CONTENT_FETCHES, Series.FETCHES);
     static final int FETCHES_MISSING = FETCHES + 1;
     static final int FETCHED_BYTES = allocate(MurmurMetrics.CONTENT_IO, Series.PLAIN);

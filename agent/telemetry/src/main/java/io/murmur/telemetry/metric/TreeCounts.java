@@ -11,6 +11,7 @@ import io.murmur.hierarchical.legacy.LegacyEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
 import io.murmur.hierarchical.values.OwnersGone;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
 import io.murmur.schema.MurmurAttributes.ElectionStep;
@@ -49,6 +50,10 @@ final class TreeCounts {
             case LegacyEvent _ -> counts.add(Cells.CHANGES + HierarchyChange.LEGACY.ordinal(), 1);
             case FactEvent.Dropped facts -> counts.add(Cells.FACTS + FactAction.DROPPED.ordinal(), facts.entries());
             case FactEvent.Rewritten facts -> counts.add(Cells.FACTS + FactAction.REWRITTEN.ordinal(), facts.entries());
+            case CollectionEvent.Reconciled reconciled -> {
+                counts.add(Cells.RESCUED, reconciled.rescued());
+                counts.add(Cells.DISCARDED, reconciled.discarded().size());
+            }
             case OwnersGone gone -> counts.add(Cells.OWNERS_GONE, gone.owners());
             default -> {}
         }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A counter in one state: its greatest base, plus the shares that this base does not cover. */
 public final class Counter {
@@ -58,6 +59,13 @@ public final class Counter {
         }
     }
 
+    /** Returns whether a part is a share that the base covers, or a lesser base. */
+    public boolean ignores(Part part) {
+        Share share = Share.read(part);
+        Base folded = share == null ? Base.read(part) : null;
+        return share == null ? folded != null && folded.compareTo(base) < 0 : base.covers(share);
+    }
+
     public Total total() {
         return total;
     }
@@ -65,6 +73,11 @@ public final class Counter {
     /** Returns the parts that make up the total. */
     public List<Part> parts() {
         return Collections.unmodifiableList(parts);
+    }
+
+    /** Returns all parts. The obsolete ones come first, because they would count again without the base. */
+    public Stream<Part> inOrderOfDeletion() {
+        return Stream.concat(obsolete.stream(), parts.stream());
     }
 
     Base base() {

@@ -21,9 +21,6 @@ public final class CounterFolder {
     /** The waits, and the age of a base before it replaces anything, are this fraction of the retention. */
     private static final int STEPS = 8;
 
-    /** The natural logarithm of a million: the number of agents for which the waits are spread. */
-    private static final double LOG_AGENTS = 14;
-
     private static final long NOT_WAITING = Long.MIN_VALUE;
 
     private final AgentContext local;
@@ -36,9 +33,7 @@ public final class CounterFolder {
     /** Returns whether it is this agent's turn to {@link #fold}. Called in each round in which it has settled. */
     public boolean isDue(long retentionMillis) {
         if (dueNanos == NOT_WAITING) {
-            // Exponentially more agents wake as time passes, so the first is well ahead in a swarm of any size.
-            double fraction = StrictMath.log1p(local.random().nextDouble() * StrictMath.expm1(LOG_AGENTS)) / LOG_AGENTS;
-            dueNanos = local.nowNanos() + (long) (fraction * retentionMillis / STEPS * 1e6);
+            dueNanos = local.nowNanos() + local.random().staggered(retentionMillis * 1_000_000 / STEPS);
         }
         ClockSkew skew = local.clockSkewOrNull();
         return local.nowNanos() >= dueNanos && (skew == null || skew.skewNanos() == 0);

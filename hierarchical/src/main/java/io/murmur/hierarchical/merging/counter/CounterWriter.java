@@ -75,7 +75,7 @@ public final class CounterWriter {
             return new AddOutcome.Exceeded(AddOutcome.Limit.COUNTERS);
         }
         OwnShare own = shares.containsKey(name) ? shares.get(name) : new OwnShare(name);
-        own.refresh(parts);
+        own.refresh(parts, !unwritten.containsKey(name));
         Receipt receipt =
                 id == null ? null : Receipt.of(name, id, amount, local.tools().hasher());
         Long counted = receipt == null ? null : receipts.amountOf(receipt);
@@ -157,7 +157,9 @@ public final class CounterWriter {
         if (outcome instanceof Outcome.Written) {
             own.update(next);
             own.written(local.nowNanos());
-            shares.put(name, own);
+            if (shares.put(name, own) == null && shares.size() > 2 * COUNTERS_MAX) { // most names are deleted
+                shares.values().removeIf(old -> !unwritten.containsKey(old.name()));
+            }
         }
         return outcome;
     }
@@ -174,7 +176,7 @@ public final class CounterWriter {
     public void flush() {
         unwritten.forEach((name, own) -> {
             local.writeAcknowledged(
-                    Bytes.of(own.share().key(name)), Bytes.of(own.share().value()));
+                    Bytes.of(own.share().key(name)), Bytes.of(own.share().value()), Scope.SWARM);
             own.written(local.nowNanos());
         });
         unwritten.clear();

@@ -24,9 +24,13 @@ final class OwnShare {
         this.name = name;
     }
 
-    /** Reads the other parts of the counter again, if any part has changed. */
+    /**
+     * Reads the other parts of the counter again, if any part has changed.
+     *
+     * @param isWritten whether the state has had all additions of the share
+     */
     @SuppressWarnings("ReferenceEquality") // a revision has only an identity
-    void refresh(Parts parts) {
+    void refresh(Parts parts, boolean isWritten) {
         Object current = parts.revision(ValueKind.COUNTER, name);
         if (current == revision) {
             return;
@@ -35,9 +39,14 @@ final class OwnShare {
         revision = current;
         base = counter.base();
         others = base.total();
+        boolean isStored = false;
         for (Share stored : counter.shares()) {
             boolean isOwn = share != null && stored.tag() == share.tag() && stored.writer() == share.writer();
+            isStored |= isOwn;
             others = isOwn ? others : others.plus(stored.total());
+        }
+        if (isWritten && !isStored) {
+            share = null; // it was folded or deleted, and writing it again would bring its additions back
         }
     }
 

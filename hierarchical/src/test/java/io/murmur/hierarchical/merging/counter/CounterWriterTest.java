@@ -4,6 +4,8 @@ import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.murmur.hierarchical.merging.MergingValues;
+import io.murmur.hierarchical.merging.ValueChange;
 import io.murmur.hierarchical.merging.part.Part;
 import io.murmur.hierarchical.merging.part.PartKey;
 import io.murmur.hierarchical.merging.part.ValueKind;
@@ -41,6 +43,50 @@ class CounterWriterTest {
         assertEquals(1, versions.size());
         swarm.run(2 * SECOND);
         counting.assertValue(2_000);
+    }
+
+    @Test
+    void aDeletedCounterLeavesNothingAndStartsAgainAtZero() {
+        counting.add(0, 5);
+        counting.assertFoldedTo(5);
+        counting.add(0, 1);
+        counting.add(1, 2);
+        swarm.run(SECOND);
+        counting.add(0, 3);
+        counting.add(0, 4); // only in memory
+
+        swarm.act(
+                0,
+                agent -> MergingValues.of(agent)
+                        .apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter("jobs"), null));
+        swarm.run(SECOND);
+
+        counting.assertValue(0);
+        assertEquals(new AddOutcome.Added(total(1, 7)), counting.add(1, 7));
+        counting.assertFoldedTo(7);
+    }
+
+    @Test
+    void theAdditionsOfAnAgentThatStartsLateCountOnce() {
+        counting.add(0, 1);
+        swarm.run(5 * SECOND);
+        swarm.crash(0);
+        swarm.crash(1);
+        counting.add(2, 100);
+        swarm.crash(2);
+        swarm.run(5 * SECOND);
+        swarm.reboot(0, true, 1);
+        swarm.reboot(1, true, 0);
+        swarm.run(2 * CountingSwarm.RETENTION);
+        counting.add(0, 10);
+        swarm.delete(0, "scratch");
+        swarm.run(6 * CountingSwarm.RETENTION);
+        assertEquals(0, swarm.agent(0).state().tombstones());
+
+        swarm.reboot(2, true, 0);
+        swarm.run(30 * SECOND);
+
+        counting.assertValue(111);
     }
 
     @Test

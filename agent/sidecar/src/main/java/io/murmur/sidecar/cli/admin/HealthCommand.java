@@ -21,6 +21,9 @@ public final class HealthCommand extends ApiCommand {
 
     private static void print(HealthDocument health, PrintWriter out) {
         out.println(health.lifecycle() + ", " + health.members() + " members, " + health.entries() + " entries");
+        if (health.progress() != null) {
+            out.println(health.progress());
+        }
         if (health.troubles() != null) {
             health.troubles().forEach(trouble -> out.println(trouble.trouble() + ": " + trouble.reason()));
         }

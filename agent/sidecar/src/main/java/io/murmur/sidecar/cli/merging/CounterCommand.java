@@ -9,6 +9,7 @@ import io.murmur.sidecar.merging.CounterDocuments.AddedDocument;
 import io.murmur.sidecar.merging.CounterDocuments.AdditionDocument;
 import io.murmur.sidecar.merging.CounterDocuments.CounterDocument;
 import java.io.IOException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +22,12 @@ import picocli.CommandLine.Parameters;
             "Add to counters and read them. Concurrent additions all count.",
             "Without a command, lists the names of the counters."
         },
-        subcommands = {CounterCommand.Add.class, CounterCommand.Get.class, CounterCommand.Watch.class},
+        subcommands = {
+            CounterCommand.Add.class,
+            CounterCommand.Get.class,
+            CounterCommand.Delete.class,
+            CounterCommand.Watch.class
+        },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur counter add jobs 3 --id j17", "  murmur counter add jobs -1", "  murmur counter get jobs"})
 public final class CounterCommand extends ValueCommand {
@@ -86,6 +92,19 @@ public final class CounterCommand extends ValueCommand {
                     found,
                     found.proofs(),
                     parts -> CounterDocument.of(name, Counter.of(parts), found.proofs()));
+        }
+    }
+
+    @Command(name = "delete", description = "Delete a counter, and print its last value at this agent.")
+    static final class Delete extends Named {
+        @Mixin
+        private CopiesOptions copies = new CopiesOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().delete(path() + "?" + copies.parameter(), Map.of());
+            show(response, CounterDocument.class, (counter, out) -> out.println(counter.value()));
+            return 0;
         }
     }
 

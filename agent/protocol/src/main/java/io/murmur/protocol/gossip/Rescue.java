@@ -1,0 +1,85 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps the entries that a higher watermark covers, but that its holders never had. They are set aside while the agent
+ * follows the watermark, and then put back unchanged: an agent accepts old entries from a peer with its own watermark.
+ */
+final class Rescue {
+    /** For this long after its last exchange, what an agent receives is assumed to reach the others too. */
+    private static final long RECEIVED_MILLIS = 3_000;
+
+    private final Gossip gossip;
+    private final AgentContext local;
+    private State setAside;
+
+    Rescue(Gossip gossip) {
+        this.gossip = gossip;
+        this.local = gossip.local();
+        this.setAside = State.empty(local.state().limits());
+    }
+
+    /** Returns the entries that are set aside. A host saves them with the state. */
+    State entries() {
+        return setAside;
+    }
+
+    /** Removes entries that a quorum lacks from the state. Those that have expired, or soon will, are not kept. */
+    void setAside(List<Entry> entries, long confirmed) {
+        ExpiryIndex expiries = gossip.expiries();
+        setAside = setAside.join(State.of(entries.stream()
+                .filter(entry -> !expiries.isExpired(entry)
+                        && !expiries.expiresWithOwner(entry)
+                        && !ExpiryRecord.isSpent(entry, local.nowMillis()))
+                .toList()));
+        local.state(local.state().discard(entries.stream().map(Entry::key).toList(), confirmed));
+    }
+
+    /**
+     * Puts back what the swarm cannot have seen, and reports the rest.
+     *
+     * @param sharedMillis until when this agent's writes reached other agents
+     * @param continuedMillis until when the swarm has what those agents had
+     */
+    void finish(long sharedMillis, long continuedMillis) {
+        List<Entry> values = new ArrayList<>();
+        List<Entry> unseen = new ArrayList<>();
+        setAside.trie().forEach(entry -> {
+            Entry stored = local.state().get(entry.key());
+            if (stored != null && !entry.supersedes(stored)) {
+                return;
+            }
+            long seenMillis = entry.owner() == local.id() ? sharedMillis : sharedMillis + RECEIVED_MILLIS;
+            boolean isUnseen = Version.millis(entry.version()) >= Math.min(seenMillis, continuedMillis)
+                    && gossip.sync().isResponsibleFor(entry)
+                    && gossip.extension().accepts(entry)
+                    && !gossip.extension().isObsolete(entry);
+            if (!entry.isTombstone()) {
+                values.add(entry);
+            }
+            if (isUnseen
+                    && (!entry.isTombstone() || entry.version() > local.state().watermark())) {
+                unseen.add(entry);
+            } else if (isUnseen && stored != null && !stored.isTombstone()) {
+                // no agent accepts a tombstone below its watermark
+                local.writeAcknowledged(Bytes.of(entry.keyBytes()), null, entry.scope());
+            }
+        });
+        gossip.merger().putBack(unseen);
+        int count = values.size();
+        values.removeIf(entry -> entry.equals(local.state().get(entry.key())));
+        if (count > 0) {
+            local.observe(new CollectionEvent.Reconciled(count - values.size(), List.copyOf(values)));
+        }
+    }
+}

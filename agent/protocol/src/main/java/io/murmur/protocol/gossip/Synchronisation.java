@@ -1,0 +1,271 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks whether the agent has its peers' state, and keeps the {@link History} of that.
+ *
+ * <p>After a start or a long time without a match, the agent is <i>returning</i>, and its history does not grow.
+ * Matching another returning agent proves little. It therefore requests the history of each peer that it matches, and
+ * continues the first that reaches the present.
+ */
+public final class Synchronisation {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final long SECOND = 1_000 * NANOS_PER_MILLI;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    /** In a stream of writes roots never match. It then suffices that no older entry has arrived for this long. */
+    private static final long IN_FLIGHT_NANOS = 3 * SECOND;
+
+    /** How long agents that all start together look for an established peer, before they report to be synchronised. */
+    private static final long COLD_START_NANOS = SECOND;
+
+    /** An agent that receives no missing entry for this long stops waiting for a match. */
+    private static final long STALL_NANOS = 30 * SECOND;
+
+    /** How long returning agents that match only each other wait, before they start a new period. */
+    private static final long PROBATION_NANOS = 60 * SECOND;
+
+    /** An agent is returning after this many of its longest intervals without a match. */
+    private static final int ABSENT_INTERVALS = 3;
+
+    private final Gossip gossip;
+    private final AgentContext local;
+
+    private History earlier = History.NONE;
+    private long sinceMillis;
+
+    /** The end of the current period. It moves only to pass a new entry, so that an idle agent has nothing to save. */
+    private long sharedMillis;
+
+    private long agreedNanos = NEVER;
+    private long freshNanos = NEVER;
+    private long missingNanos = NEVER;
+    private boolean restored;
+    private boolean synchronised;
+    private @Nullable Returning returning;
+
+    private static final class Returning {
+        /** What the agent had when it was interrupted. */
+        final State held;
+
+        History peers = History.NONE;
+        long matchedNanos = NEVER;
+        long requestedNanos = NEVER;
+        long requested;
+        boolean hadPeers;
+
+        Returning(State held) {
+            this.held = held;
+        }
+    }
+
+    Synchronisation(Gossip gossip) {
+        this.gossip = gossip;
+        this.local = gossip.local();
+    }
+
+    /** Restores the history of an earlier run. Without one, the initial state is assumed to have been replicated. */
+    public void restore(History history) {
+        earlier = history;
+        restored = true;
+    }
+
+    void start() {
+        synchronised = local.peers() > 0; // a simulated swarm that has always been running
+        if (synchronised) {
+            sharedMillis = local.nowMillis();
+            return;
+        }
+        if (!restored && local.state().lastVersion() > Version.NEVER) {
+            earlier = History.until(Version.millis(local.state().lastVersion()) + 1);
+        }
+        interrupt();
+        check();
+    }
+
+    private void interrupt() {
+        earlier = history();
+        sinceMillis = local.nowMillis();
+        sharedMillis = 0;
+        missingNanos = local.nowNanos();
+        returning = new Returning(local.state());
+    }
+
+    /** Returns the periods in which other agents had this agent's entries. */
+    public History history() {
+        return sharedMillis == 0 ? earlier : earlier.with(sinceMillis, sharedMillis);
+    }
+
+    /** Returns the end of {@link #history}. */
+    public long sharedMillis() {
+        return Math.max(sharedMillis, earlier.endMillis());
+    }
+
+    /** Returns whether the agent has had its peers' state at least once since it started. */
+    public boolean isSynchronised() {
+        return synchronised;
+    }
+
+    /** Returns whether the agent's state recently matched a peer's. */
+    boolean isInSync() {
+        return local.nowNanos() - agreedNanos <= gossip.settings().quietIntervalNanosMax();
+    }
+
+    boolean isReturning() {
+        return returning != null || isAbsent();
+    }
+
+    private boolean isAbsent() {
+        return agreedNanos != NEVER
+                && local.nowNanos() - agreedNanos
+                        > ABSENT_INTERVALS * gossip.settings().quietIntervalNanosMax();
+    }
+
+    /** Returns whether an entry is this agent's to rescue. Another returning agent knows better about its own. */
+    boolean isResponsibleFor(Entry entry) {
+        return returning == null || entry.owner() == local.id() || entry.equals(returning.held.get(entry.key()));
+    }
+
+    /** Returns the start of the first gap in the history that ended after a time, or {@link Long#MAX_VALUE}. */
+    long gapAfter(long millis) {
+        boolean follows = !earlier.periods().isEmpty() && sinceMillis > Math.max(millis, earlier.endMillis());
+        return Math.min(earlier.gapAfter(millis), follows ? earlier.endMillis() : Long.MAX_VALUE);
+    }
+
+    int prefetch() {
+        return (int) agreedNanos;
+    }
+
+    /** Handles a received entry that was applied. */
+    void onApplied(long ageNanos) {
+        if (ageNanos < IN_FLIGHT_NANOS) {
+            freshNanos = local.nowNanos();
+        } else {
+            missingNanos = local.nowNanos();
+        }
+    }
+
+    /** Handles the response of a group member whose root differs, although its watermark is the same. */
+    void onDiffers(long peer, long roundTripNanos) {
+        long now = local.nowNanos();
+        if (now - freshNanos < SECOND && now - missingNanos >= IN_FLIGHT_NANOS && !gossip.full()) {
+            agreed(peer);
+        } else if (!isReturning() && isInSync()) {
+            share(local.nowMillis() - roundTripNanos / NANOS_PER_MILLI); // the digest went with the latest writes
+        }
+    }
+
+    /** Handles a group member with the same root. */
+    void onSame(long peer) {
+        agreed(peer);
+    }
+
+    private void agreed(long peer) {
+        if (returning == null && isAbsent()) {
+            interrupt();
+        }
+        agreedNanos = local.nowNanos();
+        if (returning == null) {
+            share(local.nowMillis());
+        } else {
+            requestHistory(returning, peer);
+        }
+    }
+
+    /** Extends the current period to a time at which a peer received what this agent had written. */
+    private void share(long millis) {
+        long nowMillis = local.nowMillis();
+        long lastMillis = Version.millis(local.clock().last());
+        if (sharedMillis <= lastMillis) {
+            sharedMillis = Math.max(sharedMillis, lastMillis == millis ? millis + 1 : millis);
+        }
+        // the clock may have been set back
+        sinceMillis = Math.min(sinceMillis, nowMillis);
+        sharedMillis = Math.min(sharedMillis, nowMillis + 1);
+        if (earlier.endMillis() > nowMillis + 1) {
+            earlier = earlier.upTo(nowMillis);
+        }
+    }
+
+    private void requestHistory(Returning state, long peer) {
+        Member member = local.roster().find(peer);
+        long intervalNanos = synchronised ? SECOND : gossip.settings().hotIntervalNanos();
+        if (member != null && local.nowNanos() - state.requestedNanos >= local.memberTimeoutNanos(intervalNanos)) {
+            state.requested = peer;
+            state.requestedNanos = local.nowNanos();
+            local.send(member.address(), new Message.Fetch(History.CONTENT, 0));
+        }
+    }
+
+    /** Responds to a request for the history. */
+    void serve(Reply reply) {
+        Bytes bytes = served().bytes();
+        reply.add(new Message.Chunk(History.CONTENT, bytes.length(), 0, bytes));
+    }
+
+    private History served() {
+        return isReturning() ? history() : earlier.with(sinceMillis, local.nowMillis());
+    }
+
+    /** Handles a peer's history, which counts only if the agent has just matched that peer. */
+    void onHistory(History theirs, long peer) {
+        Returning state = returning;
+        if (state == null || state.requested != peer) {
+            return;
+        }
+        state.requested = 0;
+        state.peers = state.peers.union(theirs.upTo(local.nowMillis()));
+        state.matchedNanos = state.matchedNanos == NEVER ? local.nowNanos() : state.matchedNanos;
+        // a history that ended with a restart can also end just now, but not after this agent's start
+        if (theirs.endMillis() >= Math.max(sinceMillis, local.nowMillis() - driftMillis())) {
+            resume(state, state.peers.endMillis());
+            sharedMillis = local.nowMillis();
+        }
+    }
+
+    private long driftMillis() {
+        return gossip.settings().driftNanosMax() / NANOS_PER_MILLI;
+    }
+
+    private void resume(Returning state, long fromMillis) {
+        sinceMillis = fromMillis;
+        earlier = earlier.union(state.peers).upTo(local.nowMillis());
+        returning = null;
+        synchronised = true;
+    }
+
+    /** Ends the waits of an agent that has found no established peer. Called after most inputs. */
+    void check() {
+        Returning state = returning;
+        if (state == null || local.lifecycle() != Lifecycle.READY) {
+            return;
+        }
+        long now = local.nowNanos();
+        if (!state.hadPeers && local.peers() > 0) {
+            state.hadPeers = true;
+            missingNanos = now;
+        }
+        boolean matched = state.matchedNanos != NEVER && isInSync();
+        synchronised |= !state.hadPeers
+                || (matched && agreedNanos >= missingNanos && now - state.matchedNanos >= COLD_START_NANOS)
+                || (now - missingNanos >= STALL_NANOS && !gossip.full());
+        boolean isNew = earlier.periods().isEmpty() && state.peers.periods().isEmpty();
+        long probationNanos = Math.min(PROBATION_NANOS, gossip.settings().tombstoneNanos());
+        boolean waited = matched
+                && now - state.matchedNanos >= probationNanos
+                && !gossip.watermarks().isFollowing();
+        if (synchronised && (isNew || waited)) {
+            resume(state, isNew ? sinceMillis : local.nowMillis() - probationNanos / NANOS_PER_MILLI);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.murmur.protocol.host;
+
+import io.murmur.protocol.state.Entry;
+import java.util.List;
+
+/** An exception to the ordinary collection of tombstones. */
+public sealed interface CollectionEvent extends Event.Extended {
+    /**
+     * The agent has followed a higher watermark, whose holders lacked some of its values.
+     *
+     * @param rescued how many it has kept, because the swarm never had them
+     * @param discarded the others, which count as deleted
+     */
+    record Reconciled(int rescued, List<Entry> discarded) implements CollectionEvent {}
+
+    /** The agent collected tombstones that an absent member or group may lack, because an agent is short of capacity. */
+    record CollectedEarly() implements CollectionEvent {}
+
+    /** The agent dropped its watermark, which a clock that was ahead had set. */
+    record WatermarkReset(long watermark) implements CollectionEvent {}
+}

@@ -1,0 +1,182 @@
+package io.murmur.protocol.gossip;
+
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a watermark removes only what was deleted, whoever was absent when it rose. */
+class RescueTest {
+    static final Settings BRIEF =
+            TestSettings.withForget(TestSettings.withRetention(Settings.lan(), 32 * SECOND), 60 * SECOND);
+
+    private static final int[][] ORDERS = {{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}};
+
+    static @Nullable String read(Swarm swarm, int index, String key) {
+        Entry entry = swarm.agent(index)
+                .state()
+                .get(Scope.SWARM, Swarm.bytes(key), swarm.tools().hasher());
+        return entry == null || entry.isTombstone() ? null : new String(entry.value(), StandardCharsets.UTF_8);
+    }
+
+    private static void stop(Swarm swarm, int index, boolean gracefully) {
+        if (gracefully) {
+            swarm.act(index, agent -> agent.leave(swarm.nowNanos()));
+            swarm.run(SECOND);
+        }
+        swarm.crash(index);
+    }
+
+    /** Deletes a key at an agent, and waits until it has collected that tombstone. */
+    private static void collect(Swarm swarm, int index) {
+        swarm.delete(index, "scratch");
+        assertTrue(swarm.until(() -> swarm.agent(index).state().tombstones() == 0, 300 * SECOND));
+        swarm.run(10 * SECOND);
+    }
+
+    /** The agents are alike, so one order of stops stands for all. Each writes just before it stops. */
+    @Test
+    void noWriteThatADiskHeldIsLostInAnyOrderOfStopsAndStarts() {
+        for (int[] starts : ORDERS) {
+            for (int disks = 0; disks < 8; disks++) {
+                restartAll(starts, disks, false);
+                restartAll(starts, disks, true);
+            }
+        }
+    }
+
+    private static void restartAll(int[] starts, int disks, boolean gracefully) {
+        Swarm swarm = Swarm.of(3, BRIEF, 31 + disks);
+        List<String> held = new ArrayList<>();
+        for (int index = 0; index < 3; index++) {
+            swarm.put(index, "key" + index, "value");
+            swarm.run(5 * SECOND);
+            stop(swarm, index, gracefully);
+            swarm.run(5 * SECOND);
+            if (disks >> index != 0) { // this agent or a later one keeps its disk
+                held.add("key" + index);
+            }
+        }
+        for (int index : starts) {
+            if (index == starts[2]) {
+                collect(swarm, starts[0]);
+            }
+            swarm.reboot(index, (disks >> index & 1) == 1, 0, 1, 2);
+            swarm.run(10 * SECOND);
+        }
+
+        String what = List.of(starts[0], starts[1], starts[2]) + ", disks " + disks + ", gracefully " + gracefully;
+        assertTrue(swarm.until(swarm::agrees, 60 * SECOND), what);
+        held.forEach(key -> assertEquals("value", read(swarm, 0, key), key + " of " + what));
+    }
+
+    @Test
+    void aReturningAgentKeepsWhatOnlyItChangedAndReportsWhatOthersDeleted() {
+        Swarm swarm = Swarm.of(4, BRIEF, 41);
+        List.of("overwritten", "deleted there", "deleted here", "newer here").forEach(key -> swarm.put(0, key, "old"));
+        swarm.run(10 * SECOND);
+        swarm.network().only((from, to) -> from == 3 == (to == 3));
+        swarm.run(SECOND);
+        swarm.put(3, "new", "there");
+        swarm.put(3, "overwritten", "there");
+        swarm.put(3, "newer here", "there");
+        swarm.delete(3, "deleted there");
+        swarm.crash(3);
+        swarm.network().heal();
+        swarm.run(SECOND);
+        swarm.put(0, "newer here", "here");
+        swarm.delete(0, "deleted here");
+        collect(swarm, 0);
+
+        swarm.reboot(3, true, 0);
+        swarm.run(30 * SECOND);
+
+        assertTrue(swarm.agrees());
+        assertEquals("there", read(swarm, 1, "new"));
+        assertEquals("there", read(swarm, 1, "overwritten"));
+        assertEquals("here", read(swarm, 1, "newer here"));
+        assertNull(read(swarm, 1, "deleted there"));
+        assertNull(read(swarm, 1, "deleted here"));
+        CollectionEvent.Reconciled report = swarm.history()
+                .events(CollectionEvent.Reconciled.class)
+                .findFirst()
+                .orElseThrow();
+        assertEquals(2, report.rescued());
+        assertEquals(
+                List.of("deleted here"),
+                report.discarded().stream().map(Entry::keyText).toList());
+    }
+
+    /** No agent of the swarm has been running since before the absence, but each has inherited that history. */
+    @Test
+    void aDeletionHoldsAlthoughAllOtherAgentsWereReplaced() {
+        Swarm swarm = Swarm.of(3, BRIEF, 42);
+        swarm.put(0, "key", "value");
+        swarm.run(10 * SECOND);
+        stop(swarm, 2, true);
+        swarm.delete(0, "key");
+        for (int index = 0; index < 2; index++) {
+            swarm.run(5 * SECOND);
+            stop(swarm, index, true);
+            swarm.reboot(index, false, 1 - index);
+        }
+        swarm.run(5 * SECOND);
+        collect(swarm, 0);
+
+        swarm.reboot(2, true, 0);
+        swarm.run(30 * SECOND);
+
+        assertTrue(swarm.agrees());
+        assertNull(read(swarm, 0, "key"));
+    }
+
+    @Test
+    void aShortClockErrorCollectsNothing() {
+        Swarm swarm = Swarm.of(3, BRIEF, 43);
+        swarm.sendTimestamps();
+        swarm.run(60 * SECOND);
+        swarm.delete(0, "key");
+
+        setClocks(swarm, 86_400 * SECOND);
+        swarm.run(15 * SECOND);
+
+        assertEquals(1, swarm.agent(0).state().tombstones());
+    }
+
+    @Test
+    void writesWorkAfterALongClockErrorHasRaisedTheWatermark() {
+        Swarm swarm = Swarm.of(3, BRIEF, 44);
+        swarm.sendTimestamps();
+        swarm.put(0, "old", "value");
+        setClocks(swarm, 86_400 * SECOND);
+        collect(swarm, 0);
+
+        setClocks(swarm, 0);
+        swarm.run(15 * SECOND);
+
+        assertInstanceOf(Outcome.Written.class, swarm.put(1, "new", "value"));
+        assertTrue(swarm.until(swarm::agrees, 10 * SECOND));
+        assertEquals("value", read(swarm, 2, "new"));
+        assertEquals("value", read(swarm, 2, "old"));
+    }
+
+    private static void setClocks(Swarm swarm, long aheadNanos) {
+        for (int index = 0; index < swarm.size(); index++) {
+            swarm.clock(index, aheadNanos);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.murmur.protocol.gossip;
+
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestSettings;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks that tombstones stay bounded although somebody is always dead. */
+class RetentionTest {
+    private static Settings limited(Settings settings, int entries, long memoryBytes) {
+        Limits limits = new Limits(512, 16_384, entries, Long.MAX_VALUE, memoryBytes);
+        return new Settings(
+                settings.gossip(), settings.membership(), limits, settings.allowance(), settings.leaveNanos());
+    }
+
+    /** Writes and deletes a key each second, while a new agent joins and crashes in each period. Returns the peak size. */
+    private static int churn(Swarm swarm, int seconds, int period) {
+        int peak = 0;
+        int visitor = -1;
+        for (int second = 0; second < seconds; second++) {
+            if (second % period == 0) {
+                visitor = swarm.join(0);
+            } else if (second % period == period / 2) {
+                assertTrue(
+                        swarm.agent(visitor).sync().isSynchronised(), "a new agent is not ready in second " + second);
+                swarm.crash(visitor);
+                swarm.history().clear();
+            }
+            assertInstanceOf(Outcome.Written.class, swarm.put(0, "task/" + second, "x"), "second " + second);
+            assertInstanceOf(Outcome.Written.class, swarm.delete(0, "task/" + second), "second " + second);
+            swarm.run(SECOND);
+            peak = Math.max(peak, swarm.agent(1).state().size());
+        }
+        return peak;
+    }
+
+    @Test
+    void aSeriesOfDeathsHoldsTombstonesBackNoLongerThanOne() {
+        Swarm swarm = Swarm.of(2, RescueTest.BRIEF, 51);
+
+        int peak = churn(swarm, 600, 20);
+
+        assertTrue(peak > 60 + 32 && peak <= 60 + 32 + 4 + 2, "tombstones of " + peak + " s");
+    }
+
+    /** The dead soon outnumber the live members many times over. */
+    @Test
+    void underPressureTheSwarmStopsWaitingAndSaysSo() {
+        Settings settings = TestSettings.withRetention(Settings.lan(), 32 * SECOND);
+        Swarm swarm = Swarm.of(2, limited(settings, 200, Long.MAX_VALUE), 52);
+
+        assertTrue(churn(swarm, 600, 30) < 100);
+
+        for (int i = 0; i < 60; i++) {
+            swarm.delete(0, "more/" + i);
+        }
+        swarm.run(60 * SECOND);
+        assertTrue(swarm.history()
+                .events(CollectionEvent.CollectedEarly.class)
+                .findAny()
+                .isPresent());
+        assertTrue(swarm.agrees());
+    }
+
+    @Test
+    void anAgentThatIsAloneCollectsBeforeItIsFull() {
+        Swarm swarm = Swarm.of(1, limited(RescueTest.BRIEF, 200, Long.MAX_VALUE), 53);
+
+        for (int second = 0; second < 600; second++) {
+            assertInstanceOf(Outcome.Written.class, swarm.delete(0, "task/" + second), "second " + second);
+            swarm.run(SECOND);
+        }
+    }
+
+    @Test
+    void aNewAgentIsSynchronisedOnlyOnceItHasEveryEntry() {
+        Swarm swarm = Swarm.of(3, Settings.lan(), 54);
+        for (int i = 0; i < 3_000; i++) {
+            swarm.put(i % 3, "key" + i, "value");
+            swarm.run(Swarm.MILLI);
+        }
+        swarm.run(10 * SECOND);
+        int first = swarm.join(0, 4);
+        int second = swarm.join(first, 1); // the two match each other at first
+
+        for (int index : new int[] {first, second}) {
+            assertFalse(swarm.agent(index).sync().isSynchronised());
+        }
+        assertTrue(swarm.until(
+                () -> swarm.agent(first).sync().isSynchronised()
+                        || swarm.agent(second).sync().isSynchronised(),
+                10 * SECOND));
+
+        int ready = swarm.agent(first).sync().isSynchronised() ? first : second;
+        assertEquals(3_000, swarm.agent(ready).state().size());
+    }
+
+    /** A heap of 64 MB holds 12 MB of entries. */
+    @Test
+    @Tag("campaign")
+    void aDeletionEachSecondAndACrashEachHourDoNotFillTheChartsHeapInThreeDays() {
+        Swarm swarm = Swarm.of(3, limited(Settings.lan(), 1 << 20, 12L << 20), 55);
+
+        int peak = churn(swarm, 3 * 86_400, 3_600);
+
+        assertTrue(Limits.memoryBytes(peak, peak * 160L) < (12L << 20) / 2, peak + " entries");
+    }
+}
