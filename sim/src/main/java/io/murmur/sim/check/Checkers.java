@@ -19,7 +19,7 @@ public final class Checkers {
         GossipSettings gossip = bounds.settings().gossip();
         all = List.of(
                 new MonotonicVersionChecker(gossip.intervalNanos(), gossip.driftNanosMax()),
-                new DurabilityChecker(),
+                new DurabilityChecker(gossip),
                 new IntegrityChecker(),
                 new StateEqualityChecker(),
                 new ConvergenceChecker(bounds.agreementRounds()),

@@ -2,6 +2,7 @@ package io.murmur.sim.check;
 
 import io.murmur.hierarchical.aggregate.AggregateKey;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
@@ -12,14 +13,17 @@ import java.util.concurrent.atomic.LongAccumulator;
 
 /**
  * Invariant 4: without a partition, all live agents converge on one root within a bounded number of rounds after the
- * last write. Collecting tombstones raises the watermark and so changes the root, which restarts the count. So
+ * last write. Agents also change the root by collecting tombstones, deleting expired keys, changing groups and forgetting members, which restarts the count. So
  * does a result that the leader of the swarm publishes for an aggregate.
  */
 public final class ConvergenceChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
-    private long watermark = Version.NEVER;
-    private long raisedRound;
+    /** A checksum of all watermarks, groups and roster sizes. */
+    private long checksum;
+
+    private int tombstones;
+    private long raisedRound = Integer.MIN_VALUE;
     private long resultVersion = Version.NEVER;
     private long resultRound = Integer.MIN_VALUE;
 
@@ -34,13 +38,8 @@ public final class ConvergenceChecker implements Checker {
 
     @Override
     public void check(ObservedSwarm view) {
-        long highest = highest(view);
-        if (highest > watermark) {
-            watermark = highest;
-            raisedRound = view.round();
-        }
-        long calm =
-                Math.min(view.calmRounds(), watermark == Version.NEVER ? Long.MAX_VALUE : view.round() - raisedRound);
+        noteOwnChanges(view);
+        long calm = Math.min(view.calmRounds(), view.round() - raisedRound);
         if (calm <= roundsMax || view.round() - resultRound <= roundsMax) {
             return;
         }
@@ -74,20 +73,30 @@ public final class ConvergenceChecker implements Checker {
         return newest.get();
     }
 
-    private static long highest(ObservedSwarm view) {
-        long highest = Version.NEVER;
+    private void noteOwnChanges(ObservedSwarm view) {
+        long sum = 0;
+        int most = 0;
         for (int agent = 0; agent < view.capacity(); agent++) {
             State state = view.running(agent) ? view.state(agent) : null;
-            highest = state == null ? highest : Math.max(highest, state.watermark());
+            if (state != null) {
+                Roster roster = view.roster(agent);
+                sum += state.watermark() + view.group(agent) + (roster == null ? 0 : roster.size());
+                most = Math.max(most, state.tombstones());
+            }
         }
-        return highest;
+        raisedRound = sum != checksum || most > tombstones ? view.round() : raisedRound;
+        checksum = sum;
+        tombstones = most;
     }
 
     /**
-     * Returns the number of live agents whose root differs from the first live agent's. Entries of scope group need
-     * only match those of the first agent in the same group. So does the watermark if liars may have raised it.
+     * Returns the number of live agents whose root differs from the first live agent's. Entries of scope group and
+     * the watermark need only match those of the first agent in the same group.
      */
     public static int disagreeing(ObservedSwarm view) {
+        if (allEqual(view)) {
+            return 0;
+        }
         State first = null;
         Map<Long, State> firstByGroup = new HashMap<>();
         Hasher hasher = new Hasher();
@@ -96,14 +105,24 @@ public final class ConvergenceChecker implements Checker {
             State state = view.running(agent) ? view.state(agent) : null;
             first = first == null ? state : first;
             if (state != null && first != null) {
-                boolean grouped = state.size(Scope.GROUP) > 0 || first.size(Scope.GROUP) > 0 || !view.allHonest();
-                State peer = grouped ? firstByGroup.computeIfAbsent(view.group(agent), _ -> state) : first;
-                boolean agrees = state.equals(peer)
-                        && (!grouped || state.root(Scope.SWARM, hasher).equals(first.root(Scope.SWARM, hasher)));
+                boolean agrees = state.equals(firstByGroup.computeIfAbsent(view.group(agent), _ -> state))
+                        && state.root(Scope.SWARM, hasher).equals(first.root(Scope.SWARM, hasher));
                 count += agrees ? 0 : 1;
             }
         }
         return count;
+    }
+
+    private static boolean allEqual(ObservedSwarm view) {
+        State first = null;
+        for (int agent = 0; agent < view.capacity(); agent++) {
+            State state = view.running(agent) ? view.state(agent) : null;
+            first = first == null ? state : first;
+            if (state != null && !state.equals(first)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class DurabilityChecker implements Checker {
     private static final int TRANSITIONS_MAX = 100_000;
 
+    private final GossipSettings settings;
+
     private final ViolationLog findings = new ViolationLog("only the deleted vanishes");
     /** The newest tombstone seen at any agent, by key. */
     private final Map<Hash, Entry> deletions = new HashMap<>();
@@ -37,6 +42,10 @@ public final class DurabilityChecker implements Checker {
 
     /** An entry that an agent dropped without a replacement. */
     private record Vanished(int agent, Entry entry) {}
+
+    public DurabilityChecker(GossipSettings settings) {
+        this.settings = settings;
+    }
 
     @Override
     public String invariant() {
@@ -63,7 +72,9 @@ public final class DurabilityChecker implements Checker {
         }
         for (Vanished each : vanished) { // after the scan: the deleting agent may have a higher index
             Entry deletion = deletions.get(each.entry.key());
-            if (deletion == null || !deletion.supersedes(each.entry)) {
+            long latestNanos = Swarm.EPOCH_NANOS + view.round() * settings.intervalNanos() + settings.driftNanosMax();
+            boolean ahead = Version.millis(each.entry.version()) > latestNanos / 1_000_000; // its owner rewrites it
+            if (!ahead && (deletion == null || !deletion.supersedes(each.entry))) {
                 findings.add(view.round(), "agent " + each.agent + " dropped " + each.entry + ", which nobody deleted");
             }
         }

@@ -6,6 +6,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <li>it is a tombstone below a watermark that the agent has raised,
  * <li>it has scope group, and so stays behind when the agent or its owner changes groups,
  * <li>the agent with the highest watermark has collected it, or
- * <li>a skewed clock gave it a version that no other agent accepts.
+ * <li>a skewed clock gave it a version that no other agent accepts, or its owner has corrected the version.
  * </ul>
  */
 public final class MonotonicVersionChecker implements Checker {
@@ -96,12 +97,20 @@ public final class MonotonicVersionChecker implements Checker {
             boolean own = raised && entry.isTombstone() && entry.version() <= now.watermark();
             boolean collected = own || collected(mostCollected, entry);
             boolean regrouped = held == null && entry.scope() == Scope.GROUP;
-            if (!collected && !regrouped && !ahead(round, entry) && (held == null || !held.supersedes(entry))) {
+            boolean corrected = held != null
+                    && Version.millis(entry.version()) - Version.millis(held.version()) > driftNanos / NANOS_PER_MILLI
+                    && held.owner() == entry.owner()
+                    && Arrays.equals(held.value(), entry.value());
+            if (!collected
+                    && !regrouped
+                    && !corrected
+                    && !ahead(round, entry)
+                    && (held == null || !held.supersedes(entry))) {
                 valid[0] = false;
                 findings.add(round, "agent " + agent + " held " + entry + " and now holds " + held);
             }
         });
-        if (now.watermark() < before.watermark()) {
+        if (now.watermark() < before.watermark() && now.watermark() != Version.NEVER) { // it may be reset
             valid[0] = false;
             findings.add(round, "agent " + agent + " lowered its watermark");
         }

@@ -90,7 +90,7 @@ public sealed class SwarmView implements ObservedSwarm {
     @Override
     public @Nullable State state(int agent) {
         Agent seen = swarm.agent(agent);
-        return seen == null || !swarm.honest(agent) ? null : seen.state();
+        return seen == null || !swarm.honest(agent) ? null : seen.stateToSave();
     }
 
     @Override

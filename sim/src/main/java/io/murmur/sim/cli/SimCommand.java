@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
-        subcommands = {ReplayCommand.class, MergeCommand.class, DecideCommand.class},
+        subcommands = {ReplayCommand.class, MergeCommand.class, DecideCommand.class, SearchCommand.class},
         description =
                 "Simulates up to millions of agents in one process, running the agent's protocol code on a virtual"
                         + " network in virtual time. A seed gives the same run on any number of threads.",

@@ -9,6 +9,7 @@ import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
@@ -158,6 +159,10 @@ final class AgentStarter {
         return Objects.requireNonNull(stores.get(shard.index()));
     }
 
+    void restoreDisk(int index, Disks.Saved copy) {
+        disks.restore(index, copy);
+    }
+
     /** Fills or frees an agent's disk. */
     void disk(int index, Agent agent, boolean full, boolean running) {
         if (full) {
@@ -224,6 +229,7 @@ final class AgentStarter {
         long incarnation = 0;
         long lastVersion = Version.NEVER;
         State state = initial;
+        History history = History.NONE;
         ElectionStore store = store(shard);
         if (before != null) {
             Disks.Saved saved = disks.saved(index, before);
@@ -231,11 +237,15 @@ final class AgentStarter {
             lastVersion = saved.lastVersion();
             if (kept) {
                 state = saved.state();
+                history = saved.history();
                 store = disks.wrap(store(index, before, saved), shard);
             }
         }
         Roster alone = Roster.of(List.of(population.member(index, incarnation)));
-        return agent(shard, index, incarnation, lastVersion, alone, state, extension(index, KnownTree.NONE, store));
+        Agent agent =
+                agent(shard, index, incarnation, lastVersion, alone, state, extension(index, KnownTree.NONE, store));
+        agent.sync().restore(history);
+        return agent;
     }
 
     private Agent agent(

@@ -6,6 +6,7 @@ import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.tree.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.state.State;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class Disks {
      */
     record Saved(
             State state,
+            History history,
             long incarnation,
             long lastVersion,
             Map<Long, HardState> elections,
@@ -38,7 +40,8 @@ final class Disks {
         static Saved of(Agent agent) {
             Hierarchy hierarchy = agent.extension() instanceof Hierarchy tree ? tree : null;
             return new Saved(
-                    agent.state(),
+                    agent.stateToSave(),
+                    agent.sync().history(),
                     Objects.requireNonNull(agent.roster().find(agent.id())).incarnation(),
                     agent.lastVersion(),
                     hierarchy == null ? Map.of() : hierarchy.hardStates(),
@@ -72,6 +75,11 @@ final class Disks {
         if (old != null && !running) {
             stale.put(index, old);
         }
+    }
+
+    /** Replaces the contents of a stopped agent's disk. */
+    void restore(int index, Saved copy) {
+        stale.put(index, copy);
     }
 
     /** Returns what a stopped agent finds on its disk when it restarts. */

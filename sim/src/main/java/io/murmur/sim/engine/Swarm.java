@@ -45,8 +45,7 @@ public final class Swarm implements AutoCloseable {
     private final Timing timing;
     private final IdealSigner seals;
     private final AgentStarter starter;
-    /** Null in a flat swarm. */
-    private final @Nullable GroupLayout tree;
+
     /** Null unless datagrams are timestamped. */
     private @Nullable Clocks clocks;
 
@@ -78,7 +77,6 @@ public final class Swarm implements AutoCloseable {
         seals = new IdealSigner(mix(plan.seed(), 0x5EA1));
         starter = new AgentStarter(plan, population, seals);
         starter.equip(shards);
-        tree = plan.hierarchy() == null || plan.agents() == 0 ? null : GroupLayout.of(plan.agents());
     }
 
     /** Creates a swarm and starts its initial agents. */
@@ -240,6 +238,26 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
+    /** Copies every agent's disk. */
+    public Backup backUp() {
+        Backup backup = new Backup();
+        for (int index = 0; index < capacity(); index++) {
+            Agent agent = agent(index);
+            if (agent != null) {
+                backup.disks.put(index, Disks.Saved.of(agent));
+            }
+        }
+        return backup;
+    }
+
+    /** Replaces a stopped agent's disk with its copy, if the backup has one. */
+    public void restore(int index, Backup backup) {
+        Disks.Saved copy = backup.disks.get(index);
+        if (copy != null) {
+            starter.restoreDisk(index, copy);
+        }
+    }
+
     /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
     public void inject(int index, int allegedSender, byte[] bytes) {
         Address from = Population.address(allegedSender);
@@ -382,17 +400,13 @@ public final class Swarm implements AutoCloseable {
         return shardOf(index).running(localIndex(index));
     }
 
-    /** Returns the initial group leaders, or an empty list for a flat swarm. */
-    public List<Integer> leaders() {
-        GroupLayout formed = tree;
-        return formed == null
-                ? List.of()
-                : IntStream.range(0, formed.groups()).map(formed::first).boxed().toList();
-    }
-
-    /** Returns a tree's zones as ranges of agents: its level-1 units or, if there is only one, tenths of its groups. */
+    /**
+     * Returns a tree's zones as ranges of agents: its level-1 units or, if there is only one, tenths of its groups. A
+     * tree that has formed by itself is divided as if it had been formed at the start.
+     */
     public List<ZoneRange> zones() {
-        GroupLayout formed = tree;
+        GroupLayout formed =
+                plan.hierarchy() == null ? null : GroupLayout.of(plan.agents() == 0 ? capacity() : plan.agents());
         return formed == null
                 ? List.of()
                 : IntStream.range(0, formed.units())

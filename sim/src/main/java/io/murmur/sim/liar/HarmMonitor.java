@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Detects what honest agents wrongly conclude about each other: that one is dead, gone, elsewhere, a copy or a liar. */
@@ -128,8 +129,9 @@ public final class HarmMonitor implements EventSink.Factory {
      *
      * @param liveness whether to include those about liveness and addresses
      * @param stopped tests whether an agent has ever stopped
+     * @param lied tests whether the agent with an id has ever lied, if only by tampering
      */
-    public List<Violation> violations(boolean liveness, IntPredicate stopped) {
+    public List<Violation> violations(boolean liveness, IntPredicate stopped, LongPredicate lied) {
         Swarm judged = Objects.requireNonNull(swarm, "no swarm is attached");
         Map<Harm, Occurrences> harms = new HashMap<>();
         BitSet regrouped = new BitSet();
@@ -143,7 +145,10 @@ public final class HarmMonitor implements EventSink.Factory {
                 case DEAD, MOVED -> liveness && !stopped.test(index);
                 case LEFT -> liveness && !stopped.test(index) && !regrouped.get(index);
                 case SILENCED -> true;
-                case BLAMED -> judged.plan().pairsMax() > 0; // otherwise anybody can send under its id
+                // without pair keys, anybody can send under its id
+                case BLAMED ->
+                    judged.plan().pairsMax() > 0
+                            && !lied.test(judged.population().id(index));
             };
             Violation violation = harms.isEmpty() ? null : first(judged, kind, harms, applies);
             if (violation != null) {

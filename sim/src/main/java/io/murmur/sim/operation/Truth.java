@@ -121,7 +121,18 @@ final class Truth {
 
     /** Returns whether an answer may list an agent as live. */
     boolean isPossible(int index, long asked) {
-        return index >= 0 && index < processes.length && (live.get(index) || isRecent(downRounds[index], asked));
+        return index >= 0
+                && index < processes.length
+                && (live.get(index) || isRecent(downRounds[index], asked) || isJoining(index));
+    }
+
+    /** A group may count an agent before that has learned that it is a member. */
+    @SuppressWarnings("ReferenceEquality") // a restart creates another object
+    private boolean isJoining(int index) {
+        Agent agent = swarm.agent(index);
+        return agent != null
+                && swarm.running(index)
+                && (agent.lifecycle() == Lifecycle.JOINING || agent != processes[index]);
     }
 
     /** Counts the agents that have a property which their facts decide. */

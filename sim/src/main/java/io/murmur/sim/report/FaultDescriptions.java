@@ -28,6 +28,7 @@ final class FaultDescriptions {
             case Fault.Crash _ -> plural(hit, "agent") + where + " crashed";
             case Fault.Restart restart ->
                 plural(hit, "agent") + " started again" + (restart.kept() ? " with what they held" : "");
+            case Fault.Forget _ -> plural(hit, "crashed agent") + " were forgotten";
             case Fault.Join _ -> plural(hit, "agent") + " joined";
             case Fault.Leave _ -> plural(hit, "agent") + where + " left";
             case Fault.Partition cut ->

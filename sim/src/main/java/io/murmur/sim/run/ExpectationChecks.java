@@ -46,6 +46,7 @@ final class ExpectationChecks {
     private final List<StabilityCheck> stabilityChecks = new ArrayList<>();
     private final @Nullable ResurrectionChecker resurrections;
     private final @Nullable ExpiryChecker expiries;
+    private final @Nullable HealthCheck health;
     private final boolean single;
     private final boolean writes;
     private long crashSeen = -1;
@@ -69,7 +70,9 @@ final class ExpectationChecks {
         this.recovery = new Recovery(scenario, swarm, membership, tracker);
         this.shape = new TreeChecks(swarm);
         this.groups = new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax());
-        this.single = scenario.hasFixedPopulation()
+        this.health = expectations.healthyWithinRounds() > 0 ? new HealthCheck(scenario, swarm, view) : null;
+        this.single = health == null
+                && scenario.hasFixedPopulation()
                 && scenario.workload().distinct()
                 && scenario.quiescentFrom() == scenario.workload().from();
         this.writes = scenario.workload().perRound() > 0;
@@ -105,6 +108,9 @@ final class ExpectationChecks {
         if (expiries != null) {
             expiries.check();
         }
+        if (health != null) {
+            health.check(injector);
+        }
         groups.check();
         recovery.check(injector);
         deadlines.forEach(deadline -> deadline.check(swarm.rounds()));
@@ -133,6 +139,7 @@ final class ExpectationChecks {
         return tracker.settled()
                 && writers.waiting() == 0
                 && recovery.over()
+                && (health == null || health.over())
                 && (expiries == null || expiries.over())
                 && deadlines.stream().allMatch(Deadline::over)
                 && stabilityChecks.stream().allMatch(StabilityCheck::over)
@@ -146,6 +153,11 @@ final class ExpectationChecks {
 
     private boolean agreed() {
         return ConvergenceChecker.disagreeing(view) == 0;
+    }
+
+    /** Returns whether a check has just written to the swarm. */
+    boolean wrote() {
+        return health != null && health.wrote();
     }
 
     Recovery recovery() {
@@ -181,6 +193,7 @@ final class ExpectationChecks {
         all.addAll(writers.merging().violations(judged()));
         all.addAll(groups.violations());
         all.addAll(recovery.violations());
+        all.addAll(health == null ? List.of() : health.violations());
         for (Deadline deadline : deadlines) {
             deadline.end(swarm.rounds());
             if (deadline.missed() != null) {

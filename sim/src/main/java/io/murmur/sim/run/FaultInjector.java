@@ -2,15 +2,20 @@ package io.murmur.sim.run;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.sim.engine.Backup;
+import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.liar.Adversary;
 import io.murmur.sim.operation.Operations;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Injects a scenario's faults. */
@@ -28,6 +34,9 @@ final class FaultInjector {
 
     /** Active clock offsets, by fault number and then by agent. */
     private final Map<Integer, Map<Integer, Long>> clocks = new TreeMap<>();
+
+    /** The copies of all disks that restarts will restore, by fault number. */
+    private final Map<Integer, Backup> backups = new TreeMap<>();
 
     private final Scenario scenario;
     private final Swarm swarm;
@@ -88,6 +97,11 @@ final class FaultInjector {
         boolean conditions = false;
         for (int number = 0; number < scenario.faults().size(); number++) {
             Fault fault = scenario.faults().get(number);
+            if (fault instanceof Fault.Restart restart
+                    && restart.backupAge() > 0
+                    && round == Math.max(0, restart.at() - restart.backupAge())) {
+                backups.put(number, swarm.backUp());
+            }
             if (round >= fault.from() && round < fault.to()) {
                 apply(fault, number, round);
             }
@@ -154,7 +168,8 @@ final class FaultInjector {
         boolean starts = round == fault.from();
         hit[number] += switch (fault) {
             case Fault.Crash crash -> crash(targets.crashing(crash, number, round), round);
-            case Fault.Restart restart -> restart(restart, randomBits);
+            case Fault.Restart restart -> restart(restart, backups.remove(number), randomBits);
+            case Fault.Forget _ -> forget();
             case Fault.Join join -> join(join, randomBits);
             case Fault.Leave leave -> leave(leave, randomBits);
             case Fault.Hostile hostile -> sendHostile(hostile, randomBits);
@@ -210,17 +225,41 @@ final class FaultInjector {
         return victims.size();
     }
 
-    private int restart(Fault.Restart restart, long randomBits) {
-        int stoppedAgents = crashed.size() + gone.size();
+    private int restart(Fault.Restart restart, @Nullable Backup backup, long randomBits) {
+        Stream<Integer> stopped = Stream.concat(crashed.stream(), gone.stream());
+        List<Integer> chosen = restart.count() == 0
+                ? stopped.toList()
+                : stopped.sorted(Comparator.comparingLong(index -> mix(randomBits, index, 1)))
+                        .limit(restart.count())
+                        .toList();
         boolean any = choice.member(randomBits) >= 0;
-        for (Set<Integer> stopped : List.of(crashed, gone)) {
-            for (int index : stopped) {
-                List<Integer> seeds = any ? choice.members(mix(randomBits, index), SEEDS) : first();
-                seedRefresher.start(index, seeds, restart.kept());
+        for (int index : chosen) {
+            if (backup != null) {
+                swarm.restore(index, backup);
             }
-            stopped.clear();
+            List<Integer> seeds = any ? choice.members(mix(randomBits, index), SEEDS) : first();
+            seedRefresher.start(index, seeds, restart.kept());
+            crashed.remove(index);
+            gone.remove(index);
         }
-        return stoppedAgents;
+        return chosen.size();
+    }
+
+    /** Every agent forgets what it knows as absent, as it does when `murmur forget` has reached it. */
+    private int forget() {
+        for (int index = 0; index < swarm.capacity(); index++) {
+            swarm.command(index, agent -> {
+                agent.dead().stream()
+                        .map(Departure::member)
+                        .filter(member -> crashed.contains(Population.indexOf(member.address())))
+                        .forEach(member -> agent.dismiss(swarm.nowNanos(), member.id()));
+                if (agent.extension() instanceof Hierarchy tree) {
+                    tree.view().lost().forEach(lost -> tree.forgetGroup(swarm.nowNanos(), lost.group()));
+                    agent.runPending();
+                }
+            });
+        }
+        return crashed.size();
     }
 
     private int join(Fault.Join join, long randomBits) {
@@ -258,7 +297,7 @@ final class FaultInjector {
     private int skewClocks(Fault.Clock clock, int number, long randomBits) {
         Map<Integer, Long> offsets = new LinkedHashMap<>();
         for (int index : targets.select(clock, randomBits, clock.share(), 0)) {
-            double factor = 2 * SplitMix64.unit(mix(randomBits, index, 1)) - 1;
+            double factor = clock.together() ? 1 : 2 * SplitMix64.unit(mix(randomBits, index, 1)) - 1;
             offsets.put(index, (long) (factor * clock.seconds() * 1e9));
         }
         offsets.forEach(swarm::setClockOffset);

@@ -13,7 +13,9 @@ import io.murmur.sim.network.Area;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.operation.Operations;
 import io.murmur.sim.scenario.Fault;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ final class FaultTargets {
     private final Swarm swarm;
     private final SeededChoice choice;
     private final @Nullable Operations operations;
+    /** The leaders of groups at the start of each crash of leaders, by fault number. */
+    private final Map<Integer, int[]> leaders = new HashMap<>();
+
     /** The index at which a rolling leave continues. */
     private int turn;
 
@@ -45,7 +50,8 @@ final class FaultTargets {
         }
         IntStream victims = switch (crash.of()) {
             case AGENTS -> drawn(IntStream.range(0, swarm.capacity()), randomBits, crash.share());
-            case LEADERS -> drawn(swarm.leaders().stream().mapToInt(leader -> leader), randomBits, crash.share());
+            case LEADERS ->
+                drawn(IntStream.of(leaders.computeIfAbsent(number, _ -> leaders())), randomBits, crash.share());
             case ZONE -> {
                 ZoneRange zone = zone(randomBits);
                 yield IntStream.range(zone.first(), zone.end());
@@ -60,6 +66,12 @@ final class FaultTargets {
                 .filter(index -> area.contains(index) && UpdateTracker.live(swarm, index))
                 .boxed()
                 .toList();
+    }
+
+    private int[] leaders() {
+        return IntStream.range(0, swarm.capacity())
+                .filter(index -> hasRole(index, Fault.Role.LEADERS))
+                .toArray();
     }
 
     private int watched(long randomBits) {
@@ -77,7 +89,10 @@ final class FaultTargets {
                 }
             });
         }
-        return members.build().sorted();
+        return members.build()
+                .filter(member -> member >= 0 && member < swarm.capacity())
+                .distinct()
+                .sorted(); // liars invent some
     }
 
     private static IntStream drawn(IntStream all, long randomBits, double share) {

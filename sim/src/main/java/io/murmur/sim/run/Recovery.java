@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Measures the recovery time after each fault. The swarm has recovered when every live agent has all writes from before
- * the fault ended, and an accurate roster.
+ * the fault ended, and an accurate roster, and the leader of a tree counts all of them.
  */
 final class Recovery {
     static final String RECOVERED = "recoveredWithinRounds";
@@ -46,6 +46,9 @@ final class Recovery {
             }
         }
         if (open.isEmpty() || !memberships.allKnown() || !memberships.deadKnown(List.copyOf(injector.crashed()))) {
+            return;
+        }
+        if (swarm.allHonest() && !new TreeChecks(swarm).isCounted()) { // liars may falsify their part of a count
             return;
         }
         long heldBefore = tracker.heldBefore(swarm);

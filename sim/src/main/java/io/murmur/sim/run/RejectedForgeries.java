@@ -25,6 +25,10 @@ final class RejectedForgeries implements EventSink.Factory {
         liars.add(liar);
     }
 
+    boolean hasLied(long id) {
+        return liars.contains(id);
+    }
+
     /** The count of one shard. */
     private final class ShardSink implements EventSink {
         private long count;

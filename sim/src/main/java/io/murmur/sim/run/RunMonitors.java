@@ -42,7 +42,7 @@ record RunMonitors(
         boolean liveness = scenario.expectations().noLiveDeclaredDead();
         boolean dishonest = scenario.hasDishonestMembers();
         List<Violation> all = new ArrayList<>(liveness && !dishonest ? falseDeaths.violations() : List.of());
-        all.addAll(harms.violations(liveness && dishonest, falseDeaths::hasStopped));
+        all.addAll(harms.violations(liveness && dishonest, falseDeaths::hasStopped, lies::hasLied));
         return all;
     }
 

@@ -290,6 +290,7 @@ public final class Simulation {
                 operations.poll();
             }
             checks.check(injector);
+            disturbed = checks.wrote() ? swarm.rounds() : disturbed;
             recordGrowth();
             load.onRound();
             check();

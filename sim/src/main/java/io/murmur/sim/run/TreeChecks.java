@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the groups and the tree that the agents have formed. */
@@ -73,6 +74,32 @@ final class TreeChecks {
                 && led.containsAll(sizes.keySet());
     }
 
+    /** Returns whether an acting leader of the swarm counts exactly the live agents. True in a flat swarm. */
+    boolean isCounted() {
+        int live = 0;
+        int counted = 0;
+        for (int index = 0; swarm.plan().hierarchy() != null && index < swarm.capacity(); index++) {
+            Hierarchy hierarchy = UpdateTracker.live(swarm, index) ? hierarchy(index) : null;
+            live += hierarchy == null ? 0 : 1;
+            if (hierarchy != null && !hierarchy.led(swarm.nowNanos()).isEmpty()) {
+                TreeView view = hierarchy.view();
+                TreeView.GroupView highest = view.memberships().getLast();
+                if (highest.level() == view.tree().top() && highest.acts(swarm.nowNanos())) {
+                    counted = Math.max(counted, highest.summary().live());
+                }
+            }
+        }
+        return counted == live;
+    }
+
+    /** Returns whether any live agent lists a lost group. */
+    boolean isAnyLost() {
+        return IntStream.range(0, swarm.capacity())
+                .filter(index -> UpdateTracker.judged(swarm, index))
+                .mapToObj(this::view)
+                .anyMatch(view -> view != null && !view.lost().isEmpty());
+    }
+
     /** Returns the mean fraction of an agent's group peers that are in its own region. */
     double sameRegionShare() {
         Regions regions = swarm.plan().conditions().regions();
@@ -104,8 +131,11 @@ final class TreeChecks {
 
     private static boolean fit(Map<Long, Integer> sizes, HierarchySettings settings) {
         int max = settings.formation().groupMax();
-        int min = sizes.size() == 1 ? 1 : settings.formation().groupMin();
-        return sizes.values().stream().allMatch(size -> size >= min && size <= max);
+        List<Integer> sorted = sizes.values().stream().sorted().toList();
+        boolean mustMerge = sorted.size() > 1
+                && sorted.get(0) < settings.formation().groupMin()
+                && sorted.get(0) + sorted.get(1) <= max;
+        return !mustMerge && sorted.stream().allMatch(size -> size <= max);
     }
 
     private @Nullable TreeView view(int index) {

@@ -99,7 +99,7 @@ public final class Chaos {
             case 2 -> faults.add(new Fault.Partition(from, to, strength, flag, List.of()));
             case 3 -> faults.add(new Fault.Loss(from, to, loss, List.of()));
             case 4 -> faults.add(new Fault.Hostile(from, to, count));
-            case 5 -> faults.add(new Fault.Clock(from, to, strength, SKEW_SECONDS, List.of()));
+            case 5 -> faults.add(new Fault.Clock(from, to, strength, SKEW_SECONDS, false, List.of()));
             case 6 -> faults.add(new Fault.Sleep(from, to, 0, count, List.of()));
             case 7 ->
                 faults.add(new Fault.Slow(

@@ -55,7 +55,11 @@ final class ExpectationKeys {
             Key.integer(
                     "datagramsPerSecondMax",
                     0,
-                    "with `machines`, the datagrams that the mean agent may send in any second of the run"));
+                    "with `machines`, the datagrams that the mean agent may send in any second of the run"),
+            Key.integer(
+                    "healthyWithinRounds",
+                    0,
+                    "from the last fault or write: for 50 rounds, all agents are ready, know their members, form one tree without a lost group and are idle; they then agree, and a write spreads as in a new swarm"));
 
     private ExpectationKeys() {}
 }

@@ -26,6 +26,7 @@ package io.murmur.sim.scenario;
  * @param noGroupDivided every honest agent stays in its group and units, unless a liar leads one of them
  * @param leaderlessRoundsMax the total rounds for which such a group or unit may lack an acting leader
  * @param datagramsPerSecondMax on machines, the datagrams per running agent in any second of the run
+ * @param healthyWithinRounds from the last fault or write until the swarm is as good as new
  */
 public record Expectations(
         boolean heldByAllLive,
@@ -45,7 +46,8 @@ public record Expectations(
         String patterns,
         boolean noGroupDivided,
         int leaderlessRoundsMax,
-        int datagramsPerSecondMax) {
+        int datagramsPerSecondMax,
+        int healthyWithinRounds) {
     /** Disables the check of patterns. */
     public static final String ANY = "any";
 
@@ -89,6 +91,7 @@ public record Expectations(
                 false,
                 ANY,
                 false,
+                0,
                 0,
                 0);
     }

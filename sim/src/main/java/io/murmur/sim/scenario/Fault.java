@@ -23,7 +23,7 @@ public sealed interface Fault {
      */
     default int recoveryStart() {
         return switch (this) {
-            case Crash _, Restart _, Join _, Leave _ -> to() - 1;
+            case Crash _, Restart _, Join _, Leave _, Forget _ -> to() - 1;
             default -> to();
         };
     }
@@ -42,7 +42,17 @@ public sealed interface Fault {
     default boolean changesPopulation() {
         return switch (this) {
             case Crash _, Restart _, Join _, Leave _, Sleep _ -> true;
-            case Partition _, CutOff _, Loss _, Hostile _, Clock _, Slow _, Pause _, Load _, FullDisk _, Lie _ -> false;
+            case Partition _,
+                    CutOff _,
+                    Loss _,
+                    Hostile _,
+                    Clock _,
+                    Slow _,
+                    Pause _,
+                    Load _,
+                    FullDisk _,
+                    Lie _,
+                    Forget _ -> false;
         };
     }
 
@@ -50,7 +60,7 @@ public sealed interface Fault {
     default boolean disruptsDelivery() {
         return switch (this) {
             case Partition _, CutOff _, Loss _, Sleep _, Slow _, Pause _, Load _ -> true;
-            case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _ -> false;
+            case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _, Forget _ -> false;
         };
     }
 
@@ -71,13 +81,14 @@ public sealed interface Fault {
         return switch (this) {
             case Crash crash -> new Crash(start, end, crash.share, crash.count, crash.of, crash.regions);
             case CutOff _ -> new CutOff(start, end);
-            case Restart restart -> new Restart(start, restart.kept);
+            case Restart restart -> new Restart(start, restart.kept, restart.count, restart.backupAge);
+            case Forget _ -> new Forget(start);
             case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
             case Loss loss -> new Loss(start, end, loss.share, loss.regions);
             case Join join -> new Join(start, end, join.perRound, join.share, join.first);
             case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.regions);
             case Hostile hostile -> new Hostile(start, end, hostile.perRound);
-            case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.regions);
+            case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.together, clock.regions);
             case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.regions);
             case Slow slow -> new Slow(start, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
             case Pause pause -> new Pause(start, end, pause.share, pause.count, pause.regions);
@@ -145,11 +156,37 @@ public sealed interface Fault {
     record CutOff(int from, int to) implements Fault {}
 
     /**
-     * All agents that crashed or left restart, and catch up from a few peers.
+     * Agents that crashed or left restart, and catch up from a few peers.
      *
      * @param kept whether they retain the state that they had when they stopped
+     * @param count how many, drawn at random; 0 for all
+     * @param backupAge if positive, their disks are restored from copies that are this many rounds old
      */
-    record Restart(int at, boolean kept) implements Fault {
+    record Restart(int at, boolean kept, int count, int backupAge) implements Fault {
+        public Restart {
+            if (backupAge > 0 && !kept) {
+                throw new IllegalArgumentException("backupAge needs kept");
+            }
+        }
+
+        /** Restarts all stopped agents. */
+        public Restart(int at, boolean kept) {
+            this(at, kept, 0, 0);
+        }
+
+        @Override
+        public int from() {
+            return at;
+        }
+
+        @Override
+        public int to() {
+            return at + 1;
+        }
+    }
+
+    /** An operator forgets the agents that have crashed, and the lost groups. */
+    record Forget(int at) implements Fault {
         @Override
         public int from() {
             return at;
@@ -236,8 +273,10 @@ public sealed interface Fault {
      *
      * @param share the fraction of the running agents, 0 to 1
      * @param seconds the maximum offset in either direction; each clock gets its own
+     * @param together whether all get exactly that offset instead, as from one faulty time server
      */
-    record Clock(int from, int to, double share, int seconds, List<String> regions) implements Fault {}
+    record Clock(int from, int to, double share, int seconds, boolean together, List<String> regions)
+            implements Fault {}
 
     /** Machines are suspended. Datagrams to them are dropped, and they detect the pause when they resume. */
     record Sleep(int from, int to, double share, int count, List<String> regions) implements Fault {}

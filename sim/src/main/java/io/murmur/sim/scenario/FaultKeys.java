@@ -72,10 +72,21 @@ final class FaultKeys {
             kind(
                     "restart",
                     Fault.Restart.class,
-                    "all agents that crashed or left restart",
+                    "agents that crashed or left restart",
                     "at: 30, kept: true",
                     AT,
-                    Key.flag("kept", false, "whether agents retain the state that they had when they stopped")),
+                    Key.flag("kept", false, "whether agents retain the state that they had when they stopped"),
+                    Key.integer("count", 0, "how many of them, drawn at random; 0 for all"),
+                    Key.integer(
+                            "backupAge",
+                            0,
+                            "with `kept`, their disks are restored from copies that are this many rounds old")),
+            kind(
+                    "forget",
+                    Fault.Forget.class,
+                    "an operator forgets the crashed agents and the lost groups",
+                    "at: 60",
+                    AT),
             kind(
                     "partition",
                     Fault.Partition.class,
@@ -143,6 +154,10 @@ final class FaultKeys {
                     TO,
                     share("the fraction of the running agents"),
                     Key.integer("seconds", 60, "the maximum offset of a clock in either direction, in s"),
+                    Key.flag(
+                            "together",
+                            false,
+                            "whether all are exactly that far ahead, as with one faulty time server"),
                     REGION),
             kind(
                     "sleep",

@@ -4,6 +4,7 @@ import io.murmur.hierarchical.merging.ValueWriter;
 import io.murmur.hierarchical.merging.counter.CounterWriter;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.state.Limits;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.merging.MergingPlan;
 import java.util.List;
@@ -103,7 +104,19 @@ final class ScenarioKeys {
                     1,
                     1,
                     Tuning.SLOWDOWN_MAX,
-                    "multiplies `membership.probeInterval`, and `report`, `heartbeat`, `lease`, `vanished` and `orphan` of `tree`, so that an idle swarm costs less to simulate"));
+                    "multiplies `membership.probeInterval`, and `report`, `heartbeat`, `lease`, `vanished` and `orphan` of `tree`, so that an idle swarm costs less to simulate"),
+            Key.longInteger(
+                    "forgetMillis",
+                    0,
+                    0,
+                    Integer.MAX_VALUE,
+                    "how long dead members and lost groups are remembered, in ms; 0 for the agent's default"),
+            Key.integer(
+                    "entriesMax",
+                    0,
+                    0,
+                    Limits.ENTRIES_CEILING,
+                    "the maximum number of entries, including tombstones; 0 for the agent's default"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");

@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 
@@ -118,6 +119,11 @@ public final class ScenarioReader {
     /** Returns whether the scenario that {@link #read} would read sets {@code bootstrap}. */
     public static boolean setsBootstrap(String nameOrFile) {
         return Section.of(YamlNode.parse(nameOrFile, text(nameOrFile))).has(ScenarioKeys.BOOTSTRAP.name());
+    }
+
+    /** Reads a scenario from its keys and values, with other values for some keys. */
+    public static Scenario of(String name, Map<String, Object> keys, Map<String, String> overrides) {
+        return parse(name, name, ScenarioWriter.text((ObjectNode) ScenarioWriter.toNode(keys)), overrides);
     }
 
     static Scenario parse(String name, String file, String text) {

@@ -67,7 +67,13 @@ final class ScenarioValidator {
             case Fault.Pause pause -> pause.share() == 0 && pause.count() == 0;
             case Fault.FullDisk disk -> disk.share() == 0 && disk.count() == 0;
             case Fault.Lie lie -> lie.share() == 0 && lie.count() == 0;
-            case Fault.CutOff _, Fault.Restart _, Fault.Loss _, Fault.Join _, Fault.Hostile _, Fault.Load _ -> false;
+            case Fault.CutOff _,
+                    Fault.Restart _,
+                    Fault.Forget _,
+                    Fault.Loss _,
+                    Fault.Join _,
+                    Fault.Hostile _,
+                    Fault.Load _ -> false;
         };
     }
 

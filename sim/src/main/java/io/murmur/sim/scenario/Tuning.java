@@ -7,6 +7,7 @@ import io.murmur.hierarchical.spread.SpreadSettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.membership.MembershipSettings;
+import io.murmur.protocol.state.Limits;
 
 /**
  * Overrides of the agents' LAN defaults. A value of 0 keeps the default.
@@ -19,6 +20,8 @@ import io.murmur.protocol.membership.MembershipSettings;
  * @param bandwidth in a tree, the maximum number of bytes that an agent sends per second
  * @param pairKeys whether pair keys prove the sender of each datagram
  * @param slowdown the factor on the intervals of probes, reports and heartbeats, and on the timeouts that depend on them
+ * @param forgetMillis how long dead members and lost groups are remembered
+ * @param entriesMax the maximum number of entries
  */
 public record Tuning(
         long tombstoneMillis,
@@ -28,7 +31,9 @@ public record Tuning(
         int groupMax,
         int bandwidth,
         boolean pairKeys,
-        int slowdown) {
+        int slowdown,
+        long forgetMillis,
+        int entriesMax) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
 
@@ -42,11 +47,21 @@ public record Tuning(
 
     /** Creates overrides that keep the default bandwidth. */
     public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false, 1);
+        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false, 1, 0, 0);
     }
 
     Tuning withPairKeys(boolean used) {
-        return new Tuning(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, bandwidth, used, slowdown);
+        return new Tuning(
+                tombstoneMillis,
+                newsMax,
+                payloadsMax,
+                datagramsMax,
+                groupMax,
+                bandwidth,
+                used,
+                slowdown,
+                forgetMillis,
+                entriesMax);
     }
 
     /** Returns the number of pair keys that an agent retains; 0 if it uses none. */
@@ -58,7 +73,19 @@ public record Tuning(
     public Settings settings(int fanout) {
         Settings lan = Settings.lan();
         GossipSettings gossip = lan.gossip().withFanout(fanout).withConvergenceSamples(0);
-        return lan.with(tuned(gossip)).with(slowed(lan.membership()));
+        Limits limits = lan.limits();
+        return new Settings(
+                tuned(gossip),
+                slowed(lan.membership()),
+                entriesMax == 0
+                        ? limits
+                        : new Limits(limits.keyBytesMax(), limits.valueBytesMax(), entriesMax, limits.stateBytesMax()),
+                lan.allowance(),
+                lan.leaveNanos());
+    }
+
+    private long forgetNanos(long byDefault) {
+        return forgetMillis == 0 ? byDefault : forgetMillis * MILLI;
     }
 
     /** Returns the settings of the tree. */
@@ -86,7 +113,7 @@ public record Tuning(
                 lan.awarenessMax(),
                 lan.joinRetryNanos(),
                 lan.healIntervalNanos(),
-                lan.forgetNanos(),
+                forgetNanos(lan.forgetNanos()),
                 lan.membersMax());
     }
 
@@ -112,7 +139,7 @@ public record Tuning(
                 lan.vanishedNanos() * slowdown,
                 lan.orphanNanos() * slowdown,
                 lan.nearNanos(),
-                lan.forgetNanos(),
+                forgetNanos(lan.forgetNanos()),
                 lan.tellings(),
                 lan.relays());
     }

@@ -43,7 +43,7 @@ public record Part(int number, int count) {
     }
 
     /** Returns whether this part has the run at a position. Consecutive runs go to consecutive parts. */
-    boolean has(long position) {
+    public boolean has(long position) {
         return position % count == number - 1;
     }
 

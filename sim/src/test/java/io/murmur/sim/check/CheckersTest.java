@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.aggregate.AggregateKey;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
@@ -81,7 +82,7 @@ class CheckersTest {
     /** The first agent collects too early and the others follow, which the version checker alone would accept. */
     @Test
     void aWatermarkMustNotDropAnUndeletedEntry() {
-        Checker checker = new DurabilityChecker();
+        Checker checker = new DurabilityChecker(GossipSettings.lan());
         swarm.states[0] = swarm.state().collect(Version.of(8, 0));
         swarm.states[1] = swarm.state(swarm.entry("k", 7, "v"));
         check(checker);
@@ -91,7 +92,7 @@ class CheckersTest {
 
     @Test
     void aDeletedEntryMayVanishEverywhere() {
-        Checker checker = new DurabilityChecker();
+        Checker checker = new DurabilityChecker(GossipSettings.lan());
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("again", 9, "v"));
         check(checker);
         swarm.states[2] = swarm.state(swarm.tombstone("k", 7), swarm.tombstone("again", 8));
@@ -105,7 +106,7 @@ class CheckersTest {
 
     @Test
     void aRestartedAgentMayLoseItsEntries() {
-        Checker checker = new DurabilityChecker();
+        Checker checker = new DurabilityChecker(GossipSettings.lan());
         swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
         check(checker);
         swarm.states[1] = swarm.state();
@@ -120,7 +121,7 @@ class CheckersTest {
         check(checker);
         swarm.states[1] = swarm.states[1].collect(Version.of(6, 0));
         assertEquals(List.of(), check(checker));
-        swarm.states[1] = swarm.state();
+        swarm.states[1] = swarm.state().collect(Version.of(3, 0));
         assertFalse(check(checker).isEmpty(), "a watermark that falls");
     }
 

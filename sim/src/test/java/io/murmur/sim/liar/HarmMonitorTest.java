@@ -63,7 +63,7 @@ class HarmMonitorTest {
     }
 
     private List<String> findings(IntPredicate stopped) {
-        return monitor.violations(true, stopped).stream()
+        return monitor.violations(true, stopped, _ -> false).stream()
                 .map(Violation::toString)
                 .toList();
     }

@@ -139,7 +139,7 @@ final class RandomScenarios {
             case 7 -> new Fault.Sleep(from, to, share, 0, where);
             case 8 -> new Fault.Slow(from, to, share, 0, 2 + count / 5, where);
             case 9 -> new Fault.FullDisk(from, to, share, 0, where);
-            case 10 -> new Fault.Clock(from, to, share, 3 * count, where);
+            case 10 -> new Fault.Clock(from, to, share, 3 * count, false, where);
             default -> new Fault.Lie(from, to, share / 4, 0, where);
         };
     }

@@ -1,0 +1,275 @@
+package io.murmur.sim.cli;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.ControlCharacters;
+import io.murmur.sim.check.Violation;
+import io.murmur.sim.forecast.AgentSettings;
+import io.murmur.sim.report.ReplayLine;
+import io.murmur.sim.scenario.KeyOverrides;
+import io.murmur.sim.scenario.Scenario;
+import io.murmur.sim.scenario.ScenarioException;
+import io.murmur.sim.scenario.ScenarioWriter;
+import io.murmur.sim.scenario.Shrinker;
+import io.murmur.sim.search.RandomScenario;
+import io.murmur.sim.search.Search;
+import io.murmur.sim.search.Space;
+import io.murmur.sim.sweep.Part;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Searches random scenarios for violations. */
+@Command(
+        name = "search",
+        mixinStandardHelpOptions = true,
+        versionProvider = BuildVersion.class,
+        sortOptions = false,
+        description = "Runs random scenarios, which combine sizes, workloads and faults, and end with two calm minutes."
+                + " Shrinks each failure, and writes it as a scenario file.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:no scenario failed", "1:a scenario failed", "2:invalid command"})
+final class SearchCommand implements Callable<Integer> {
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int AGENTS_MAX = 100_000;
+    private static final int THREADS_MAX = 1_024;
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "R",
+            description = "Number of scenarios. Default 100, or unlimited with --seconds.")
+    @Nullable
+    Integer runs;
+
+    @Option(names = "--seed", paramLabel = "S", description = "The first seed. Default 1.")
+    Long seed = 1L;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "Starts no scenario after this time.")
+    @Nullable
+    Integer seconds;
+
+    @Option(names = "--part", paramLabel = "I/N", description = "Runs only the I-th of N parts, such as 3/20.")
+    String part = "1/1";
+
+    @Option(names = "--agents-min", paramLabel = "N", description = "The smallest swarm. Default 3.")
+    int agentsMin = Space.AGENTS_MIN;
+
+    @Option(names = "--agents-max", paramLabel = "N", description = "The largest swarm. Default 400.")
+    int agentsMax = Space.AGENTS_MAX;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "Takes the topology, group size, retention, forget time, entry limit and pair keys from an agent's configuration.")
+    @Nullable
+    Path config;
+
+    @Option(
+            names = "--with",
+            paramLabel = "KEY=VALUE",
+            split = ",",
+            description = "Sets a key of every scenario. May be repeated.")
+    Map<String, String> with = new LinkedHashMap<>();
+
+    @Mixin
+    ProgramOptions program = new ProgramOptions();
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where failing scenarios are written. Default: failures.")
+    Path directory = Path.of("failures");
+
+    @Option(
+            names = "--shrink-seconds",
+            paramLabel = "N",
+            description = "Time limit for shrinking each failure; 0 for none. Default 60.")
+    int shrinkSeconds = 60;
+
+    @Option(names = "--print", description = "Prints the scenario of the first seed, and exits.")
+    boolean print;
+
+    @Option(names = "--threads", paramLabel = "T", description = "Scenarios that run at once. Default: all cores.")
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    private final long startNanos = System.nanoTime();
+
+    // guarded by this
+    private long shownNanos = startNanos;
+    private int finished;
+    private int failed;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        // the kernels' classes are not initialised yet
+        SearchCommand.class.getClassLoader().setPackageAssertionStatus("io.murmur", true);
+        check();
+        Part mine = part();
+        Space space = space();
+        Scenario first = draw(seed, space);
+        PrintWriter out = command().getOut();
+        if (print) {
+            out.print(ScenarioWriter.text(first));
+            return 0;
+        }
+        long count = runs != null ? runs : seconds == null ? 100 : Integer.MAX_VALUE;
+        new Search(LongStream.range(0, count).filter(mine::has).map(i -> seed + i), after(startNanos, seconds))
+                .run(threads, each -> draw(each, space), this::report);
+        out.println(summary());
+        return hasFailed() ? 1 : 0;
+    }
+
+    private CommandLine command() {
+        return Objects.requireNonNull(spec, "not called by picocli").commandLine();
+    }
+
+    private void check() {
+        CommandLine parent = command().getParent();
+        require(parent == null || parent.getParseResult().matchedOptions().isEmpty(), "options must follow `search`");
+        require(runs == null || runs > 0, "--runs must be positive");
+        require(seconds == null || seconds > 0, "--seconds must be positive");
+        require(shrinkSeconds >= 0, "--shrink-seconds must not be negative");
+        require(threads >= 1 && threads <= THREADS_MAX, "--threads must be between 1 and " + THREADS_MAX);
+        require(
+                agentsMin >= Space.AGENTS_MIN && agentsMin <= agentsMax && agentsMax <= AGENTS_MAX,
+                "--agents-min and --agents-max must be in order, and between " + Space.AGENTS_MIN + " and "
+                        + AGENTS_MAX);
+        require(!Files.exists(directory) || Files.isDirectory(directory), "--out " + directory + " is not a directory");
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(command(), message);
+        }
+    }
+
+    private Part part() {
+        try {
+            return Part.parse(part, 1);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command(), "--part " + part + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Space space() {
+        Map<String, String> overrides = new LinkedHashMap<>();
+        with.forEach((key, value) -> overrides.put(KeyOverrides.path(key.strip()), value.strip()));
+        if (config == null) {
+            return new Space(agentsMin, agentsMax, null, null, overrides);
+        }
+        try {
+            Config read = ConfigReader.read(config, Map.of(), Map.of());
+            Map<String, Object> settings = new LinkedHashMap<>();
+            settings.put("tombstoneMillis", read.settings().gossip().tombstoneNanos() / NANOS_PER_MILLI);
+            settings.put("forgetMillis", read.settings().membership().forgetNanos() / NANOS_PER_MILLI);
+            settings.put("entriesMax", read.settings().limits().entriesMax());
+            settings.put("pairKeys", AgentSettings.of(read).pairsMax() > 0);
+            if (read.hierarchical()) {
+                settings.put("groupMax", read.hierarchy().formation().groupMax());
+            }
+            return new Space(agentsMin, agentsMax, read.hierarchical(), settings, overrides);
+        } catch (ConfigException e) {
+            throw new ParameterException(command(), "--config: " + e.getMessage(), e);
+        }
+    }
+
+    private Scenario draw(long each, Space space) {
+        try {
+            Scenario scenario = program.applyTo(RandomScenario.of(each, space));
+            var _ = scenario.loadProgram();
+            return scenario;
+        } catch (ScenarioException | IllegalArgumentException e) {
+            throw new ParameterException(command(), ControlCharacters.escape(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private static BooleanSupplier after(long fromNanos, @Nullable Integer limit) {
+        return () -> limit != null && System.nanoTime() - fromNanos >= TimeUnit.SECONDS.toNanos(limit);
+    }
+
+    private void report(Scenario scenario, List<Violation> violations) {
+        if (!violations.isEmpty()) {
+            Violation first = violations.getFirst();
+            String replay = save(scenario, first.invariant());
+            command()
+                    .getOut()
+                    .printf(
+                            Locale.ROOT,
+                            "seed %d (%,d agents): %s%n  %s%n",
+                            scenario.seed(),
+                            scenario.agents(),
+                            ControlCharacters.escape(first.toString()),
+                            replay);
+        }
+        count(!violations.isEmpty());
+    }
+
+    /** Shrinks a failed scenario, writes it, and returns the command that runs it. */
+    private String save(Scenario scenario, String invariant) {
+        Path file = directory.resolve(scenario.name() + ".yaml");
+        String replay = (invariant.equals(Search.NO_EXCEPTION) ? "MURMUR_JAVA_OPTS=-ea " : "") + ReplayLine.sim()
+                + " --scenario " + ReplayLine.quoted(file.toString());
+        Scenario small = Shrinker.shrink(
+                scenario,
+                candidate -> Search.violations(candidate).stream()
+                        .anyMatch(found -> found.invariant().equals(invariant)),
+                after(System.nanoTime(), shrinkSeconds));
+        try {
+            Files.createDirectories(directory);
+            Files.writeString(
+                    file,
+                    "# Violates \"%s\". Run it with: %s%n%s".formatted(invariant, replay, ScenarioWriter.text(small)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+        }
+        return replay;
+    }
+
+    private synchronized void count(boolean fails) {
+        finished++;
+        failed += fails ? 1 : 0;
+        if (System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
+            shownNanos = System.nanoTime();
+            command().getErr().println("murmur sim: " + summary());
+        }
+    }
+
+    private synchronized boolean hasFailed() {
+        return failed > 0;
+    }
+
+    private synchronized String summary() {
+        return String.format(
+                Locale.ROOT,
+                "%,d of %,d scenarios failed in %,d s.",
+                failed,
+                finished,
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+    }
+}

@@ -1,0 +1,187 @@
+package io.murmur.sim.search;
+
+import static io.murmur.sim.search.Draws.keys;
+
+import io.murmur.sim.scenario.Scenario;
+import io.murmur.sim.scenario.ScenarioReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** Draws a swarm, its workload and its faults from a seed. A calm tail follows, by whose end it must be healthy. */
+public final class RandomScenario {
+    private static final int TAIL_ROUNDS = 600;
+
+    /** The rounds after the tail, for the last answers and writes. */
+    private static final int END_ROUNDS = 150;
+
+    private static final int FORM_ROUNDS = 150;
+    private static final int GROUP_DEFAULT = 128;
+    private static final int RETENTION_MILLIS = 31_000;
+    private static final int FORGET_MILLIS = 80_000;
+
+    private final Draws draws;
+    private final Map<String, Object> root;
+    private final Map<String, Object> settings = keys();
+    private final Map<String, Object> workload = keys();
+    private final Map<String, Object> expectations = keys("heldByAllLive", false, "healthyWithinRounds", TAIL_ROUNDS);
+    private final int agents;
+    private final boolean tree;
+
+    private RandomScenario(long seed, Space space) {
+        draws = new Draws(seed);
+        tree = Objects.requireNonNullElse(space.tree(), draws.chance(0.7));
+        // most swarms are small, because they run faster and their faults are easier to read
+        agents = draws.size(
+                space.agentsMin(), draws.size(Math.min(8 * space.agentsMin(), space.agentsMax()), space.agentsMax()));
+        root = keys("seed", seed, "agents", agents, "topology", tree ? "hierarchical" : "flat", "fanout", 0);
+        root.putAll(keys("settings", settings, "workload", workload, "expectations", expectations));
+    }
+
+    /** Returns the scenario of a seed. */
+    public static Scenario of(long seed, Space space) {
+        return ScenarioReader.of("seed-" + seed, new RandomScenario(seed, space).draw(space), space.overrides());
+    }
+
+    private Map<String, Object> draw(Space space) {
+        Map<String, Object> given = space.settings();
+        settings.putAll(given == null ? settings() : given);
+        boolean forms =
+                (tree && !settings.getOrDefault("groupMax", GROUP_DEFAULT).equals(GROUP_DEFAULT)) || draws.chance(0.2);
+        root.put("bootstrap", forms ? "seeds" : "resting");
+        boolean timed = draws.chance(0.5);
+        root.put("timing", timed ? "network" : "lockstep");
+        boolean machines = timed && draws.chance(0.3);
+        if (machines) {
+            root.put("machines", keys("agents", draws.oneOf(10, 50), "cores", draws.oneOf(1, 2)));
+        }
+        boolean mayLie = given == null || Boolean.TRUE.equals(given.get("pairKeys"));
+        boolean ages = Objects.equals(settings.get("forgetMillis"), FORGET_MILLIS);
+        RandomFaults.Shape shape = new RandomFaults.Shape(agents, tree, network(timed), machines, ages, mayLie);
+        int start = forms ? FORM_ROUNDS : 10;
+        int span = draws.oneOf(20, 100, 200);
+        RandomFaults faults = new RandomFaults(draws, shape, start, span);
+        root.put("faults", faults.list());
+        if (faults.has("lie")) {
+            settings.put("pairKeys", true);
+        }
+        int first = start + draws.below(span) - 5;
+        int calm = Math.max(faults.end(), workload(first, faults));
+        root.put("roundsMax", calm + TAIL_ROUNDS + END_ROUNDS);
+        if (tree) {
+            root.put("operations", operations(faults, start, first, calm));
+        }
+        return root;
+    }
+
+    private Map<String, Object> settings() {
+        Map<String, Object> drawn = keys("pairKeys", draws.chance(0.25));
+        if (tree) {
+            drawn.put(
+                    "groupMax",
+                    agents < 40
+                            ? draws.oneOf(8, 8, 16, 128)
+                            : agents < 140 ? draws.oneOf(8, 16, 32, 64, 128) : draws.oneOf(32, 64, 128, 128, 128));
+        }
+        if (draws.chance(0.45)) {
+            drawn.put("tombstoneMillis", RETENTION_MILLIS);
+            if (draws.chance(0.5)) {
+                drawn.put("forgetMillis", FORGET_MILLIS);
+            }
+        }
+        return drawn;
+    }
+
+    /** Returns the names of the regions. */
+    private List<String> network(boolean timed) {
+        Map<String, Object> network = draws.chance(0.15) ? keys("duplication", 0.05) : keys();
+        root.put("network", network);
+        if (!draws.chance(0.3)) {
+            return List.of();
+        }
+        List<String> names = List.of("a", "b", "c");
+        Map<String, Object> regions =
+                keys("names", names, "block", draws.oneOf(1, agents / 3), "labelled", draws.chance(0.6));
+        if (timed) {
+            regions.put("latency", keys("kind", "constant", "millis", draws.oneOf(1, 10, 40)));
+        }
+        network.put("regions", regions);
+        return names;
+    }
+
+    /** Returns the last round with writes. */
+    private int workload(int first, RandomFaults faults) {
+        boolean large = draws.chance(0.15);
+        int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100) : draws.oneOf(5, 20));
+        workload.putAll(keys("from", first, "to", last, "perRound", 1));
+        if (large) {
+            workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000));
+        }
+        boolean collects = settings.containsKey("tombstoneMillis");
+        boolean overwrites = draws.chance(collects ? 0.7 : 0.3);
+        if (overwrites) {
+            workload.putAll(keys("keys", draws.oneOf(3, 20), "deletes", collects || draws.chance(0.5) ? 0.3 : 0));
+        }
+        // a write from just before an absence that the swarm does not wait for may undo a deletion
+        boolean awaited = !settings.containsKey("forgetMillis") && !faults.has("leave") && !faults.has("rolling");
+        if (collects && overwrites && awaited && faults.allReturn() && !faults.has("lie")) {
+            expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50));
+        }
+        boolean expires = draws.chance(0.15);
+        if (expires) {
+            workload.putAll(keys("ending", 0.5, "ttlMillis", draws.oneOf(2_000, 20_000)));
+        }
+        if (draws.chance(0.3)) {
+            workload.put("merging", keys("perRound", 1, "exact", faults.losesNothing()));
+        }
+        if (faults.losesNothing() && !overwrites && !expires) {
+            expectations.put("writesSurvive", true);
+        }
+        return last;
+    }
+
+    private List<Map<String, Object>> operations(RandomFaults faults, int start, int first, int calm) {
+        List<Map<String, Object>> operations = new ArrayList<>();
+        List<Map<String, Object>> questions = new ArrayList<>(List.of(keys("kind", "members")));
+        int end = calm + TAIL_ROUNDS;
+        if (draws.chance(0.5)) {
+            root.put("facts", keys("tags", 1, "tagValues", 3, "services", 4, "readings", 1));
+            questions.add(draws.oneOf(
+                    List.of(keys("kind", "members", "where", "tag0=1"), keys("kind", "choose", "count", 3))));
+            // a count needs a write, which needs a running agent
+            questions.add(keys("kind", !faults.has("crash") && draws.chance(0.7) ? "count" : "aggregate"));
+            questions.add(keys("kind", "lookup", "service", "service1"));
+            if (draws.chance(0.5) && !faults.has("lie")) {
+                operations.add(keys("kind", "lookup", "at", start - 2, "service", "service0", "watch", true));
+                operations.add(keys("kind", "register", "at", end, "service", "service0"));
+            }
+        }
+        Map<String, Object> last =
+                faults.allReturn() ? keys("at", end, "expect", keys("exact", true)) : keys("at", end);
+        for (Map<String, Object> question : questions) {
+            if (!faults.has("lie")) { // a liar may falsify its part of an answer
+                List<Integer> rounds = IntStream.generate(() -> first + 1 + draws.below(calm + 100 - first))
+                        .limit(4)
+                        .distinct()
+                        .sorted()
+                        .boxed()
+                        .toList();
+                operations.add(merged(question, keys("at", rounds)));
+            }
+            operations.add(merged(question, last));
+        }
+        if (draws.chance(0.25) && !faults.has("join")) {
+            operations.add(merged(keys("kind", "census", "openMillis", 10_000), last));
+        }
+        return operations;
+    }
+
+    private static Map<String, Object> merged(Map<String, Object> one, Map<String, Object> other) {
+        Map<String, Object> both = keys();
+        both.putAll(one);
+        both.putAll(other);
+        return both;
+    }
+}
