@@ -12,6 +12,7 @@ import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.hierarchical.spread.SpreadEvent;
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.pattern.PatternKind;
@@ -203,6 +204,7 @@ class TelemetryTest {
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             SwarmSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
+            telemetry.record(AGENT, NOW, new CollectionEvent.Reconciled(2, List.of(EventSamples.entry(AGENT, 1))));
             exerciseHost(telemetry);
             FeatureRecorderTest.exercise(
                     new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all()));

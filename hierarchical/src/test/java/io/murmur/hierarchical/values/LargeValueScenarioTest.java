@@ -35,7 +35,7 @@ class LargeValueScenarioTest {
         return swarm.history().sendings().stream()
                         .filter(which)
                         .flatMap(sending -> sending.sent().messages().stream())
-                        .mapToLong(message -> message instanceof Message.Chunk chunk && chunk.total() == length
+                        .mapToLong(message -> message instanceof Message.Chunk chunk
                                 ? chunk.part().length()
                                 : 0)
                         .sum()
@@ -72,7 +72,9 @@ class LargeValueScenarioTest {
         assertEquals(size - 1, copies(swarm, EAGER, _ -> true), 0.1 * size);
         for (int agent : values.all()) {
             double served = copies(swarm, EAGER, sending -> sending.from() == agent);
-            assertTrue(served <= servedMax, agent + " served " + served + " copies");
+            assertTrue(
+                    Math.round(served) <= servedMax, // placeholders add a few bytes
+                    agent + " served " + served + " copies");
         }
     }
 
