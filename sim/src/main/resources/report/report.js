@@ -80,7 +80,7 @@
           make('tr', {}, row.map((content, i) => cell('td', columns[i], String(content))))))));
   }
 
-  /** Tick increments for an axis that counts rounds. */
+  /** Tick increments for an axis of whole numbers. */
   const whole = [1, 10, 100, 1000, 10000, 100000].flatMap(unit => [unit, 2 * unit, 5 * unit]);
 
   const colour = name => () => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
@@ -97,7 +97,7 @@
       cursor: {drag: {x: false, y: false}},
       axes: [
         {...axis, label: unit, labelSize: 22, incrs: unit === 'ms' ? undefined : whole, values: (u, ticks) => ticks.map(tick => fine(tick))},
-        {...axis, size: 70, values: (u, ticks) => ticks.map(tick => format(tick))},
+        {...axis, size: 70, incrs: format === number ? whole : undefined, values: (u, ticks) => ticks.map(tick => format(tick))},
       ],
       series: [
         {label: unit, value: (u, value) => value === null || value === undefined ? '' : fine(value)},

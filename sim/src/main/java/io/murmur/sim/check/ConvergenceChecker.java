@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 public final class ConvergenceChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
-    /** A checksum of all watermarks, groups and roster sizes. */
+    /** A checksum of all watermarks, groups and roster sizes; 0 before the first check. */
     private long checksum;
 
     private int tombstones;
@@ -84,7 +84,7 @@ public final class ConvergenceChecker implements Checker {
                 most = Math.max(most, state.tombstones());
             }
         }
-        raisedRound = sum != checksum || most > tombstones ? view.round() : raisedRound;
+        raisedRound = (checksum != 0 && sum != checksum) || most > tombstones ? view.round() : raisedRound;
         checksum = sum;
         tombstones = most;
     }

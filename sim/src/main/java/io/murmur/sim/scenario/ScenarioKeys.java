@@ -128,7 +128,7 @@ final class ScenarioKeys {
             Integer.MAX_VALUE,
             "the TTL of expiring values, in ms");
 
-    private static final KeyGroup<MergingPlan> MERGING = KeyGroup.of(
+    static final KeyGroup<MergingPlan> MERGING = KeyGroup.of(
             "merging",
             MergingPlan.class,
             "Changes to counters, sets, maps, maxima and minima. At the end, all live agents must read the same values.",

@@ -13,8 +13,12 @@ final class ScenarioKeysPage {
     static String text() {
         ScenarioKeysPage page = new ScenarioKeysPage();
         page.table("", "", ScenarioKeys.SWARM);
-        for (KeyGroup<?> group :
-                List.of(ScenarioKeys.SETTINGS, ScenarioKeys.WORKLOAD, ProgramKeys.PROGRAM, NetworkKeys.NETWORK)) {
+        for (KeyGroup<?> group : List.of(
+                ScenarioKeys.SETTINGS,
+                ScenarioKeys.WORKLOAD,
+                ScenarioKeys.MERGING,
+                ProgramKeys.PROGRAM,
+                NetworkKeys.NETWORK)) {
             page.table("`" + group.name() + "`: " + lower(group.meaning()), "", group.keys());
         }
         page.part(NetworkKeys.LATENCY);

@@ -318,7 +318,6 @@ public final class AgentContext {
         return extras == null ? null : extras.clockSkew;
     }
 
-    /** Returns the clock that versions this agent's writes. */
     public HybridClock clock() {
         return clock;
     }
