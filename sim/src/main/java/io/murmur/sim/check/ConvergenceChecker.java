@@ -19,8 +19,10 @@ import java.util.concurrent.atomic.LongAccumulator;
 public final class ConvergenceChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
-    /** A checksum of all watermarks, groups and roster sizes; 0 before the first check. */
-    private long checksum;
+    private long watermarks;
+
+    /** A checksum of all groups and roster sizes; 0 before the first check. */
+    private long membership;
 
     private int tombstones;
     private long raisedRound = Integer.MIN_VALUE;
@@ -74,18 +76,22 @@ public final class ConvergenceChecker implements Checker {
     }
 
     private void noteOwnChanges(ObservedSwarm view) {
+        long raised = 0;
         long sum = 0;
         int most = 0;
         for (int agent = 0; agent < view.capacity(); agent++) {
             State state = view.running(agent) ? view.state(agent) : null;
             if (state != null) {
                 Roster roster = view.roster(agent);
-                sum += state.watermark() + view.group(agent) + (roster == null ? 0 : roster.size());
+                raised += state.watermark();
+                sum += view.group(agent) + (roster == null ? 0 : roster.size());
                 most = Math.max(most, state.tombstones());
             }
         }
-        raisedRound = (checksum != 0 && sum != checksum) || most > tombstones ? view.round() : raisedRound;
-        checksum = sum;
+        boolean changed = raised != watermarks || most > tombstones || (membership != 0 && sum != membership);
+        raisedRound = changed ? view.round() : raisedRound;
+        watermarks = raised;
+        membership = sum;
         tombstones = most;
     }
 
