@@ -310,7 +310,9 @@ public final class EntryMerger {
         }
         gossip.extension().onEntryApplied(entry);
         trackExpiry(entry);
+        boolean copied = hops == Spread.HOPS_UNKNOWN && gossip.isCopying(); // the other members have it
         if (!gossip.extension().dissemination().applied(entry, hops, datagram)
+                && !copied
                 && (!sameGroup || spread().forwards(hops))) {
             gossip.rumours().add(entry, sameGroup ? hops : 1); // an entry from another group restarts at one hop
         }

@@ -54,6 +54,9 @@ public final class Gossip {
     /** Null until the application first requests a replica count. */
     private @Nullable ReplicaCounter replicas;
 
+    /** Whether the agent started with few entries or none, and has not begun a {@link CatchUp}. */
+    private boolean isNew;
+
     public Gossip(AgentContext local, GossipSettings settings, Piggyback membership, Extension extension) {
         this.local = local;
         this.settings = settings;
@@ -241,6 +244,20 @@ public final class Gossip {
         return merger != null && merger.full();
     }
 
+    /** Returns whether the agent may still begin a {@link CatchUp}. In a tree, the bandwidth sets the pace. */
+    boolean mayCatchUp() {
+        return isNew && !sync.isSynchronised() && !extension.formsGroups();
+    }
+
+    void onCatchUp() {
+        isNew = false;
+    }
+
+    /** Returns whether the agent is copying a peer's state. */
+    boolean isCopying() {
+        return repair != null && repair.isCopying();
+    }
+
     /** Touches the objects that an exchange needs, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
         return exchanges.prefetch() + rumours.size() + sync.prefetch() + (timer.backedOff() ? 1 : 0);
@@ -263,6 +280,7 @@ public final class Gossip {
     /** Schedules the first round. */
     public void start() {
         sync.start();
+        isNew = local.state().size() < Repair.PUSHES_MAX;
         watermarks.checkOwn();
         if (local.state().size() > 0) {
             merger().restored();
@@ -470,6 +488,9 @@ public final class Gossip {
 
     /** Handles the response that the roots match. */
     public void onSame(int exchange, Reply reply, DatagramReader header) {
+        if (repair != null && repair.onResponse(exchange, header)) {
+            return;
+        }
         if (!watermarks.onResponse(exchange, header, reply) && close(exchange, header.sender(), Agreement.SAME)) {
             compared(true, header, reply.reach());
             watermarks.onSame(header, reply.reach());
@@ -478,6 +499,9 @@ public final class Gossip {
 
     /** Handles the response that the roots differ. Any entries in the same datagram are already merged. */
     public void onDiffers(int exchange, Reply reply, DatagramReader header) {
+        if (repair != null && repair.onResponse(exchange, header)) {
+            return;
+        }
         if (watermarks.onResponse(exchange, header, reply) || !close(exchange, header.sender(), Agreement.DIFFERENT)) {
             return;
         }
@@ -491,7 +515,7 @@ public final class Gossip {
             sync.onDiffers(header.sender(), local.nowNanos() - exchanges.openedNanos());
         }
         if (!same && !sendDelta(reply, header, sameGroup) && (merger == null || !merger.appliedAny(header))) {
-            repair().start(reply, header.sender());
+            repair().start(reply, header);
         }
     }
 

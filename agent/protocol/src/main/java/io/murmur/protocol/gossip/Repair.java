@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Repair {
     /** The maximum number of entries in one response. */
-    private static final int PUSHES_MAX = 512;
+    static final int PUSHES_MAX = 512;
     /** A delta of at least this many entries indicates ongoing writes rather than loss. */
     private static final int STREAM_MIN = 16;
 
@@ -59,6 +59,9 @@ public final class Repair {
     /** Null while no request is pending. */
     private @Nullable EntryRequests requests;
 
+    /** Null unless a new agent is copying a peer's state. */
+    private @Nullable CatchUp catchUp;
+
     private long intervalNanos = Long.MIN_VALUE;
     private int started;
 
@@ -77,17 +80,57 @@ public final class Repair {
     }
 
     /** Starts a trie comparison with a peer, subject to the per-interval limit. */
-    void start(Reply reply, long peer) {
+    void start(Reply reply, DatagramReader header) {
         if (gossip.full() || (reply.reach() == Scope.GROUP && local.nowNanos() < resumeNanos)) {
             return;
         }
+        if (copiesInstead(reply, header)) {
+            return;
+        }
+        if (countRepair()) {
+            local.observe(new Event.RepairStarted(header.sender()));
+            reply.add(nodes(0, 0, reply.reach()));
+        }
+    }
+
+    /** Counts a repair, and returns whether it is within the limit of this interval. */
+    private boolean countRepair() {
         if (intervalNanos == Long.MIN_VALUE || local.nowNanos() - intervalNanos >= settings.intervalNanos()) {
             intervalNanos = local.nowNanos();
             started = 0;
         }
-        if (started++ < (gossip.streaming() || hasBacklog() ? 1 : settings.repairsPerInterval())) {
-            local.observe(new Event.RepairStarted(peer));
-            reply.add(nodes(0, 0, reply.reach()));
+        boolean single = gossip.streaming() || hasBacklog() || gossip.mayCatchUp();
+        return started++ < (single ? 1 : settings.repairsPerInterval());
+    }
+
+    /** Returns whether a copy replaces all repairs. Starts it once a new agent has seen that the state is large. */
+    private boolean copiesInstead(Reply reply, DatagramReader header) {
+        if (local.state().size() >= PUSHES_MAX && reply.reach() == Scope.GROUP && gossip.mayCatchUp()) {
+            gossip.onCatchUp();
+            local.observe(new Event.RepairStarted(header.sender()));
+            catchUp = new CatchUp(local, settings.intervalNanos(), reply.to(), header);
+            advanceCopy();
+        }
+        return isCopying();
+    }
+
+    boolean isCopying() {
+        return catchUp != null;
+    }
+
+    /** Handles the response to a digest. Returns whether it ends a response to a {@link CatchUp}. */
+    boolean onResponse(int exchange, DatagramReader header) {
+        boolean isOwn = catchUp != null && catchUp.onResponse(exchange, header);
+        if (isOwn) {
+            advanceCopy();
+        }
+        return isOwn;
+    }
+
+    private void advanceCopy() {
+        if (catchUp != null && (gossip.full() || !catchUp.advance())) {
+            catchUp = null;
+            gossip.expedite();
         }
     }
 
@@ -127,6 +170,9 @@ public final class Repair {
         boolean behind = watermarks.forRepair(header, reply) > local.state().watermark();
         if (gossip.full()) {
             return; // any response would solicit entries
+        }
+        if (copiesInstead(reply, header) || (message.depth() == 0 && gossip.mayCatchUp() && !countRepair())) {
+            return; // every peer would send a new agent the same entries
         }
         Trie<Entry> trie = local.state().trie();
         int depth = message.depth() + Children.BITS;
@@ -250,6 +296,7 @@ public final class Repair {
 
     /** Expires pending requests and retries stalled reassemblies. Called once per round. */
     void tick() {
+        advanceCopy();
         if (requests != null && !requests.tick()) {
             requests = null;
         }
@@ -269,7 +316,7 @@ public final class Repair {
     /** Returns whether nothing is pending or counted, so that a new instance would behave alike. */
     boolean isIdle() {
         boolean counts = started > 0 && local.nowNanos() - intervalNanos < settings.intervalNanos();
-        return requests == null && !counts && !hasRefusedLately();
+        return requests == null && catchUp == null && !counts && !hasRefusedLately();
     }
 
     /**
@@ -397,7 +444,7 @@ public final class Repair {
         return new Message.Leaves(depth, path, LeafSummaries.of(entries));
     }
 
-    private static long childPath(int depth, long path, int child) {
+    static long childPath(int depth, long path, int child) {
         return path | ((long) child << (64 - depth - Children.BITS));
     }
 }

@@ -27,6 +27,9 @@ final class BackgroundTasks implements Observer {
     /** How long a save waits for a stalled event loop. */
     private static final long FLUSH_MILLIS = 100;
 
+    /** How long after a local change no save is postponed. The store syncs the change within that time. */
+    private static final long PROMPT_NANOS = 2_000_000_000L;
+
     private final Store store;
     private final ScheduledExecutorService saver = thread("murmur-saving");
     private final ScheduledExecutorService resolver = thread("murmur-seeds");
@@ -39,6 +42,16 @@ final class BackgroundTasks implements Observer {
 
     /** Resolves the seeds, and checks the route to them. Null before the start, and once it runs periodically. */
     private volatile @Nullable Runnable resolution;
+
+    /** Whether the next view has a local write. Confined to the event loop. */
+    private boolean wrote;
+
+    /** Set by a local change, and cleared by the next save. */
+    private volatile boolean prompt;
+
+    // confined to the saving thread
+    private long promptNanos = System.nanoTime();
+    private int lastSize;
 
     BackgroundTasks(Store store) {
         this.store = store;
@@ -85,6 +98,11 @@ final class BackgroundTasks implements Observer {
 
     /** Saves the agent's state within {@code store.interval}. Thread-safe. */
     void saveSoon() {
+        prompt = true;
+        scheduleSave();
+    }
+
+    private void scheduleSave() {
         SaveSchedule schedule = saves;
         if (schedule != null) {
             schedule.onChange();
@@ -100,13 +118,20 @@ final class BackgroundTasks implements Observer {
         }
         View before = seen;
         seen = started.view();
-        if (before == null || !seen.savesTheSameAs(before)) {
+        if (before == null || wrote || seen.home() != before.home()) {
             saveSoon();
+        } else if (!seen.savesTheSameAs(before)) {
+            scheduleSave();
         }
+        wrote = false;
     }
 
     /** A save includes every acknowledged addition to a counter, as it does every plain write. */
     private void save(Node node) {
+        if (postponesSave(node.view())) {
+            scheduleSave();
+            return;
+        }
         if (node.view().parts().count(ValueKind.COUNTER) > 0) {
             node.flushCounters()
                     .orTimeout(FLUSH_MILLIS, TimeUnit.MILLISECONDS)
@@ -114,6 +139,20 @@ final class BackgroundTasks implements Observer {
                     .join();
         }
         store.save();
+    }
+
+    /**
+     * Returns whether the agent is catching up, and has nothing of its own to save. Entries then arrive in no order of
+     * their versions, so each save would rewrite most of the file.
+     */
+    private boolean postponesSave(View view) {
+        if (prompt) {
+            prompt = false;
+            promptNanos = System.nanoTime();
+        }
+        boolean grows = view.state().size() > lastSize;
+        lastSize = view.state().size();
+        return grows && !view.synchronised() && System.nanoTime() - promptNanos > PROMPT_NANOS;
     }
 
     private static void every(ScheduledExecutorService thread, long nanos, Runnable task) {
@@ -139,6 +178,7 @@ final class BackgroundTasks implements Observer {
 
     @Override
     public void event(Event event) {
+        wrote |= event instanceof Event.EntryWritten;
         if (event instanceof Event.Refuted(long incarnation) && !saver.isShutdown()) {
             saver.execute(() -> store.saveIncarnation(incarnation));
         }

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
+import io.murmur.config.HeapShares;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.group.TopEvent;
 import io.murmur.hierarchical.group.TreeEvent;
@@ -27,6 +28,7 @@ import io.murmur.sidecar.pair.SecureChannel;
 import io.murmur.sidecar.security.Envelope;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.SealVerifier;
 import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.ContentStore;
 import io.murmur.sidecar.store.RestoredState;
@@ -74,6 +76,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
     private @Nullable Toolkit tools;
+    private int retainedSealsMax;
     private boolean draining;
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
@@ -133,6 +136,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         Agent running = new Agent(identity, config.settings(), this, tools, roster, state, home, extension);
         agent = running;
         this.tools = tools;
+        retainedSealsMax = HeapShares.of(config).seals(Integer.MAX_VALUE);
         timers.clear();
         deferred.clear();
         channel.seeds(seeds.addresses());
@@ -353,6 +357,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (previous == null || !previous.isCurrent(running, tree)) {
             View now = View.of(running, tree);
             view = now;
+            if (tools != null && tools.verifier() instanceof SealVerifier verifier) {
+                verifier.retainShared(now.synchronised() ? 0 : retainedSealsMax);
+            }
             if (tree != null && previous != null && leadersDiffer(tree, previous.tree())) {
                 leadershipListeners.forEach(Runnable::run);
             }

@@ -5,11 +5,13 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the seals of {@link OwnerKey}. Signatures and the nodes of {@linkplain SharedSeal shared seals} have
- * direct-mapped caches, so a batch costs one verification, and one hash for each entry. Not thread-safe.
+ * Verifies the seals of {@link OwnerKey}. Signatures and the nodes of {@linkplain SharedSeal shared seals} are
+ * cached, so a batch costs one verification, and one hash for each entry. Not thread-safe.
  */
 public final class SealVerifier implements Verifier {
     private static final int NODES = 256;
@@ -18,6 +20,9 @@ public final class SealVerifier implements Verifier {
     private final @Nullable SignedHash[] signatures;
     private final @Nullable Node[] nodes = new Node[NODES];
     private final PublicKeys keys = new PublicKeys();
+
+    private Map<Long, SignedHash> retained = new HashMap<>();
+    private int retainedMax;
 
     private record Node(Hash left, Hash right, Hash hash) {}
 
@@ -32,6 +37,17 @@ public final class SealVerifier implements Verifier {
         this.signatures = new SignedHash[verifiedMax];
     }
 
+    /**
+     * Sets how many signatures of shared seals are kept besides the cache, and forgets them at 0. An agent that catches
+     * up receives the entries of a batch far apart, and would otherwise verify its signature for each.
+     */
+    public void retainShared(int max) {
+        retainedMax = max;
+        if (max == 0 && !retained.isEmpty()) {
+            retained = new HashMap<>();
+        }
+    }
+
     @Override
     public boolean genuine(Entry entry) {
         if (!isSealed(entry)) {
@@ -39,8 +55,8 @@ public final class SealVerifier implements Verifier {
         }
         byte[] seal = entry.seal();
         Hash covered = covered(entry, seal);
-        SignedHash signature = signatures[slot(seal)];
-        if (signature == null || !signature.starts(seal) || !signature.hash().equals(covered)) {
+        SignedHash signature = cached(seal);
+        if (signature == null || !signature.hash().equals(covered)) {
             signature = cache(covered, seal);
         }
         // a 64-bit id is short enough to collide on purpose, so owned keys list more bits of their writers' identities
@@ -58,8 +74,15 @@ public final class SealVerifier implements Verifier {
             return null;
         }
         byte[] seal = entry.seal();
-        SignedHash cached = signatures[slot(seal)];
-        return cached != null && cached.starts(seal) ? null : cache(covered(entry, seal), seal);
+        return cached(seal) != null ? null : cache(covered(entry, seal), seal);
+    }
+
+    private @Nullable SignedHash cached(byte[] seal) {
+        SignedHash found = signatures[slot(seal)];
+        if (found == null || !found.starts(seal)) {
+            found = retained.isEmpty() ? null : retained.get(prefix(seal));
+        }
+        return found != null && found.starts(seal) ? found : null;
     }
 
     private static boolean isSealed(Entry entry) {
@@ -85,11 +108,18 @@ public final class SealVerifier implements Verifier {
     private SignedHash cache(Hash covered, byte[] seal) {
         SignedHash signature = new SignedHash(covered, seal, OwnerKey.identityOf(seal, 0, hasher), keys);
         signatures[slot(seal)] = signature;
+        if (seal.length > OwnerKey.SEAL_BYTES && retained.size() < retainedMax) {
+            retained.put(prefix(seal), signature);
+        }
         return signature;
     }
 
-    /** A signature starts with a pseudo-random point. */
     private int slot(byte[] seal) {
-        return Math.floorMod(Hash.read(seal, OwnerKey.PUBLIC_BYTES).prefix(), signatures.length);
+        return Math.floorMod(prefix(seal), signatures.length);
+    }
+
+    /** A signature starts with a pseudo-random point. */
+    private static long prefix(byte[] seal) {
+        return Hash.read(seal, OwnerKey.PUBLIC_BYTES).prefix();
     }
 }

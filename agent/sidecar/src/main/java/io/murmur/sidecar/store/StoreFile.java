@@ -187,7 +187,10 @@ final class StoreFile {
             compare(after, map);
             return;
         }
-        before.trie().forEachMissing(after.trie(), entry -> map.put(storageKey(entry), bytes(entry)));
+        List<Entry> added = new ArrayList<>();
+        before.trie().forEachMissing(after.trie(), added::add);
+        added.sort(Comparator.comparingLong(Entry::version)); // writes each page once
+        added.forEach(entry -> map.put(storageKey(entry), bytes(entry)));
         after.trie().forEachMissing(before.trie(), entry -> {
             Entry successor = after.get(entry.key());
             if (successor == null || successor.version() != entry.version()) {

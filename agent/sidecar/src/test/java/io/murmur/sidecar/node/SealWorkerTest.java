@@ -17,6 +17,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import io.murmur.sidecar.security.BatchSigner;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.SealVerifier;
 import java.util.ArrayList;
@@ -70,6 +71,28 @@ class SealWorkerTest {
         assertNotNull(verifier.expect(known));
         assertEquals(fresh, fresh.stream().filter(verifier::genuine).toList());
         assertFalse(verifier.genuine(forged));
+    }
+
+    @Test
+    void aRetainedSignatureIsVerifiedOnceAndCoversOnlyItsOwnEntries() {
+        SealVerifier small = new SealVerifier(hasher, 1);
+        BatchSigner signer = new BatchSigner(owner);
+        List<Entry> plain = IntStream.range(0, 32).mapToObj(this::entry).toList();
+        var seals =
+                plain.stream().map(each -> signer.sealLater(each.contentHash())).toList();
+        List<Entry> shared = IntStream.range(0, 32)
+                .mapToObj(i -> plain.get(i).sealed(seals.get(i).bytes()))
+                .toList();
+        small.retainShared(2);
+
+        assertTrue(small.genuine(shared.get(0)) && small.genuine(shared.get(16)));
+        assertNull(small.expect(shared.get(1)));
+        assertFalse(small.genuine(entry(40).sealed(shared.get(1).seal())));
+        assertTrue(shared.stream().allMatch(small::genuine));
+
+        small.retainShared(0);
+        assertTrue(small.genuine(plain.getFirst())); // takes the only slot of the cache
+        assertNotNull(small.expect(shared.get(1)));
     }
 
     @Test
