@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from measure import agents, builds, ledger, simulator
+from measure import agents, builds, ledger, newcomers, simulator
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.options import positive
@@ -42,6 +42,10 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         size, scale = options.processes, options.percent / 100
         return [Measurement(f"{size} installed agents, {title}", lambda build: measure(build, size, scale))]
 
+    def catch_up(seals: str) -> Measurement:
+        measure = partial(newcomers.catch_up, seals=seals, scale=options.percent / 100)
+        return Measurement(f"a new agent joins two installed ones, {seals} seals", measure)
+
     return {
         "flat": update("flat", "flat"),
         "tree": update("in a tree", "hierarchical"),
@@ -55,6 +59,11 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "idle": installed("idle: the median agent", agents.idle),
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
+        "catch-up": [catch_up("batch")],
+        "catch-up-single": [catch_up("single")],
+        "roll": [
+            Measurement("three installed agents are replaced", partial(newcomers.roll, scale=options.percent / 100))
+        ],
         "ledger": [Measurement("the ledger beside etcd", partial(ledger.beside_etcd, scale=options.percent / 100))],
     }
 

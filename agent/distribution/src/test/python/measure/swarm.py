@@ -13,24 +13,24 @@ from typing import Any, TypeVar
 from urllib.parse import quote
 
 from measure.builds import Build, Skipped, Unmeasured, output
-from support import request, stop, swarm_key, write
+from support import Word, request, stop, swarm_key, write
 
 T = TypeVar("T")
 
 
-def wait_for(what: str, read: Callable[[], T | None], seconds: float = 120) -> T:
+def wait_for(what: str, read: Callable[[], T | None], seconds: float = 120, pause: float = 0.2) -> T:
     deadline = time.monotonic() + seconds
     while not (result := read()):
         if time.monotonic() > deadline:
             raise Unmeasured(f"{what}: timed out after {seconds} s")
-        time.sleep(0.2)
+        time.sleep(pause)
     return result
 
 
 class Agent:
     def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
         self.process, self.log = process, log
-        self.address, self.api = wait_for("starting an agent", self.addresses).groups()
+        self.address, self.api = wait_for("starting an agent", self.addresses, pause=0.02).groups()
 
     def addresses(self) -> re.Match[str] | None:
         if self.process.poll() is not None:
@@ -71,30 +71,52 @@ def total(field: str, *statuses: Path) -> int:
     return found
 
 
+class Machine:
+    """Starts the agents of one swarm, each with a new name and an empty data directory."""
+
+    def __init__(self, build: Build, work: Path, running: ExitStack) -> None:
+        self.build, self.work, self.running = build, work, running
+        self.started = 0
+        write(work / "swarm.key", swarm_key())
+        self.config = write(work / "murmur.yaml", build.config.read_text().replace("/etc/murmur", str(work)))
+
+    def start(self, seeds: Sequence[Agent], variables: Mapping[str, str]) -> Agent:
+        name = f"agent-{self.started}"
+        self.started += 1
+        env = {key: value for key, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", key)}
+        options = [f"--config={self.config}", f"--name={name}", f"--data-dir={self.work / name}"]
+        options += ["--bind=127.0.0.1:0", "--api=127.0.0.1:0", *(f"--join={seed.address}" for seed in seeds)]
+        with open(self.work / f"{name}.log", "wb") as log:
+            command: list[Word] = [self.build.launcher, "agent", *options]
+            process = subprocess.Popen(
+                command, env={**env, **variables}, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+            )
+        self.running.callback(stop, process)
+        return Agent(process, Path(log.name))
+
+    def start_swarm(self, variables: Sequence[Mapping[str, str]]) -> list[Agent]:
+        """Starts an agent with each set of variables, and waits until each is ready and knows all."""
+        agents: list[Agent] = []
+        for own in variables:
+            agents.append(self.start(agents[:1], own))
+        wait_for("joining", lambda: all(has_joined(agent.get("health"), len(agents)) for agent in agents))
+        return agents
+
+
 @contextmanager
-def swarm(build: Build, size: int, variables: Sequence[Mapping[str, str]] = ()) -> Iterator[list[Agent]]:
-    """Starts agents, and waits until each is ready and knows all. `variables` has the own ones of each agent."""
+def machine(build: Build) -> Iterator[Machine]:
     if not Path("/proc/self/task").is_dir():
         raise Skipped("needs Linux")
     output(build.launcher, "--version")  # a checkout's launcher may first have to build
-    env = {name: value for name, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", name)}
     with tempfile.TemporaryDirectory(prefix="murmur-measure-") as folder, ExitStack() as running:
-        work = Path(folder)
-        write(work / "swarm.key", swarm_key())
-        config = write(work / "murmur.yaml", build.config.read_text().replace("/etc/murmur", folder))
-        agents: list[Agent] = []
-        for number in range(size):
-            name, own = f"agent-{number}", {**env, **(variables[number] if variables else {})}
-            options = [f"--config={config}", f"--name={name}", f"--data-dir={work / name}"]
-            options += ["--bind=127.0.0.1:0", "--api=127.0.0.1:0", *(f"--join={seed.address}" for seed in agents[:1])]
-            with open(work / f"{name}.log", "wb") as log:
-                process = subprocess.Popen(
-                    [build.launcher, "agent", *options], env=own, stdin=subprocess.DEVNULL, stdout=log, stderr=log
-                )
-            running.callback(stop, process)
-            agents.append(Agent(process, Path(log.name)))
-        wait_for("joining", lambda: all(has_joined(agent.get("health"), size) for agent in agents))
-        yield agents
+        yield Machine(build, Path(folder), running)
+
+
+@contextmanager
+def swarm(build: Build, size: int, variables: Sequence[Mapping[str, str]] = ()) -> Iterator[list[Agent]]:
+    """Starts agents, and waits until each is ready and knows all. `variables` has the own ones of each agent."""
+    with machine(build) as host:
+        yield host.start_swarm(variables or [{}] * size)
 
 
 def has_joined(health: dict[str, Any], size: int) -> bool:
