@@ -66,8 +66,11 @@ final class Continuous implements Timing {
     @Override
     public void advance() {
         long until = startNanos + (rounds() + 1) * intervalNanos;
-        while (nowNanos() < until) {
-            Objects.requireNonNull(workers).deliver((int) (step % slots), this::work);
+        WorkerPool pool = Objects.requireNonNull(workers);
+        for (int slot = (int) (step % slots); nowNanos() < until; slot = slot + 1 < slots ? slot + 1 : 0) {
+            if (pool.hasDatagrams(slot) || pool.hasWork(step)) { // in a small swarm, most steps are empty
+                pool.deliver(slot, this::work);
+            }
             step++;
         }
     }

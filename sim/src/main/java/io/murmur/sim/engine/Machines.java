@@ -60,6 +60,10 @@ final class Machines {
         return machine;
     }
 
+    boolean isIdle() {
+        return active.isEmpty();
+    }
+
     /** Runs one step, after its inputs have been added. */
     void run(Shard shard, long fromNanos, long untilNanos) {
         for (Machine machine : active) {

@@ -126,7 +126,12 @@ final class TimingWheel {
         return slot;
     }
 
-    /** Removes and returns a step's timers, or null if there are none. Every step must be drained, in order from 0. */
+    /** Returns whether a step must be drained: it has timers, or begins a revolution. */
+    boolean isDue(long step) {
+        return step >= revolutionStart + SLOTS || slots[(int) step & SLOT_MASK] != null;
+    }
+
+    /** Removes and returns a step's timers, or null if there are none. All due steps must be drained, in order. */
     @Nullable
     Slot drain(long step) {
         if (step >= revolutionStart + SLOTS) {

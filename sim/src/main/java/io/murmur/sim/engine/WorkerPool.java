@@ -86,7 +86,23 @@ final class WorkerPool implements AutoCloseable {
     }
 
     boolean hasDatagrams(int slot) {
-        return Arrays.stream(workers).anyMatch(worker -> worker.outbox.queue(slot, 0) != null);
+        for (Worker worker : workers) {
+            if (worker.outbox.queue(slot, 0) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether any shard has timers in a step, or a busy machine. */
+    boolean hasWork(long step) {
+        for (Shard shard : shards) {
+            Machines machines = shard.machines();
+            if (shard.timers().isDue(step) || (machines != null && !machines.isIdle())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Copies the datagrams in flight for a checkpoint. */
