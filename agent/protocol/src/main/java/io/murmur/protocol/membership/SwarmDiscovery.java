@@ -30,6 +30,8 @@ public final class SwarmDiscovery {
     private final MembershipSettings settings;
     private final Extension extension;
     private List<Address> seeds = List.of();
+    /** How many of the seeds are configured. They come before the remembered members. */
+    private int configured;
     /** Whether the agent waits for a seed indefinitely. */
     private boolean required;
     /** Null until a member dies or leaves. */
@@ -55,6 +57,7 @@ public final class SwarmDiscovery {
         Address self = local.self().address();
         boolean none = seeds.isEmpty();
         seeds = list.without(self);
+        configured = list.configured().size() - (list.configured().contains(self) ? 1 : 0);
         required = list.namesOthersThan(self);
         if (attempts > 0 && none && !seeds.isEmpty()) {
             attempts = 0;
@@ -98,11 +101,13 @@ public final class SwarmDiscovery {
         return !required && !extension.formsGroups() && (seeds.isEmpty() || attempts >= REMEMBERED_ATTEMPTS);
     }
 
+    /** Every second attempt skips the remembered members, whose addresses may all have changed. */
     private void contactSeeds() {
-        int first = local.random().nextInt(seeds.size());
+        int candidates = attempts % 2 == 1 && configured > 0 ? configured : seeds.size();
+        int first = local.random().nextInt(candidates);
         int count = extension.formsGroups() && local.group() == 0 ? 1 : SEEDS_PER_ATTEMPT;
-        for (int i = 0; i < Math.min(count, seeds.size()); i++) {
-            Address seed = seeds.get((first + i) % seeds.size());
+        for (int i = 0; i < Math.min(count, candidates); i++) {
+            Address seed = seeds.get((first + i) % candidates);
             if (!extension.requestsJoin(seed)) {
                 sendJoin(seed);
             }
