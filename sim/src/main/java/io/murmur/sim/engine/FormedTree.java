@@ -51,9 +51,8 @@ final class FormedTree {
         this.agents = layout.agents();
         this.groups = layout.groups();
         this.zones = layout.zones();
-        this.seeds = SeedList.of(IntStream.range(0, SEEDS)
-                .mapToObj(seed -> Population.address((int) ((seed + 0.5) * agents / SEEDS)))
-                .toList());
+        this.seeds =
+                SeedList.of(seedsAmong(agents).stream().map(Population::address).toList());
         this.rosters = inParallel(groups, group -> population.roster(first(group), first(group + 1)));
         if (elected) {
             outcomes.add(inParallel(groups, group -> outcome(0, group)));
@@ -188,6 +187,13 @@ final class FormedTree {
             levels = leadsUnit ? List.of(own, unit, outcomes.get(2).getFirst()) : List.of(own, unit);
         }
         ((Hierarchy) agent.extension()).enterElected(nowNanos, levels);
+    }
+
+    /** Returns the seeds of all agents, which are spread over the tree. */
+    static List<Integer> seedsAmong(int agents) {
+        return IntStream.range(0, SEEDS)
+                .mapToObj(seed -> (int) ((seed + 0.5) * agents / SEEDS))
+                .toList();
     }
 
     private int starters() {

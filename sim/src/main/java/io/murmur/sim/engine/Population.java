@@ -10,16 +10,23 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.program.Voters;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntToLongFunction;
 import java.util.stream.LongStream;
 
 /**
  * The identities of all agents. An agent's id is derived from the seed and spread over 64 bits, its address encodes its
- * index, and its zone is its region.
+ * index and how often it has moved, and its zone is its region.
  */
 public final class Population {
     /** The prefix of an IPv4-mapped IPv6 address. */
     private static final long MAPPED = 0xFFFF_0000_0000L;
+
+    /** An address has the index in its last three bytes, and the number of moves in its first. */
+    private static final int INDEX_BITS = 24;
+
+    private static final int INDEX_MASK = (1 << INDEX_BITS) - 1;
 
     /** The size from which a roster is built on several threads. */
     private static final int PARALLEL_MIN = 10_000;
@@ -27,6 +34,8 @@ public final class Population {
     private final long seed;
     private final Regions regions;
     private final IntToLongFunction ids;
+    /** The addresses of the agents that have moved, by index. Changes only between intervals. */
+    private final Map<Integer, Address> moved = new HashMap<>();
 
     Population(long seed, Regions regions, IntToLongFunction ids) {
         this.seed = seed;
@@ -60,7 +69,7 @@ public final class Population {
 
     /** Returns an agent as it announces itself. */
     public Member member(int index, long incarnation) {
-        return new Member(id(index), address(index), incarnation, Status.ALIVE, "", regions.zone(index));
+        return new Member(id(index), currentAddress(index), incarnation, Status.ALIVE, "", regions.zone(index));
     }
 
     /** Returns a roster of the agents from {@code from} (inclusive) to {@code to} (exclusive). */
@@ -75,20 +84,48 @@ public final class Population {
         return Roster.of(sorted.mapToObj(each -> member((int) each, 0)).toList());
     }
 
-    /** Returns an agent's address. It is IPv4, the common case. */
+    /** Returns an agent's first address. It is IPv4, the common case. */
     public static Address address(int index) {
         return new Address(0, MAPPED | index, 1);
     }
 
-    /**
-     * Returns the agent index encoded in an address. For a foreign address the result is arbitrary and may be negative.
-     */
+    public Address currentAddress(int index) {
+        Address address = moved.isEmpty() ? null : moved.get(index);
+        return address == null ? address(index) : address;
+    }
+
+    /** Gives an agent another IP address. The first one recurs after 256 moves. */
+    void move(int index) {
+        int next = (int) currentAddress(index).low() + (1 << INDEX_BITS);
+        moved.put(index, new Address(0, MAPPED | Integer.toUnsignedLong(next), 1));
+    }
+
+    public boolean anyMoved() {
+        return !moved.isEmpty();
+    }
+
+    Map<Integer, Address> moved() {
+        return moved;
+    }
+
+    /** Returns the agent index encoded in an address, current or not. For a foreign address it is arbitrary. */
     public static int indexOf(Address address) {
-        return (int) address.low();
+        return (int) address.low() & INDEX_MASK;
+    }
+
+    /** Returns the index of the agent that receives what is sent to a destination, or -1 if its address is unused. */
+    int receiver(Endpoint to) {
+        if (to instanceof Sender sender) {
+            return sender.index;
+        }
+        int host = (int) to.address().low();
+        int index = host & INDEX_MASK;
+        Address current = moved.isEmpty() ? null : moved.get(index);
+        return host == (current == null ? index : (int) current.low()) ? index : -1;
     }
 
     /** The sender of the datagram that is being delivered. It is reused, so that a delivery allocates no address. */
-    static final class Sender implements Endpoint {
+    final class Sender implements Endpoint {
         private int index;
 
         Sender of(int agent) {
@@ -98,12 +135,7 @@ public final class Population {
 
         @Override
         public Address address() {
-            return Population.address(index);
-        }
-
-        /** Returns the agent index of a destination. */
-        static int indexOf(Endpoint to) {
-            return to instanceof Sender sender ? sender.index : Population.indexOf(to.address());
+            return currentAddress(index);
         }
     }
 }

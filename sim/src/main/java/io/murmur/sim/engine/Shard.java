@@ -46,7 +46,7 @@ final class Shard implements ShardPrograms.Shard {
     private final int[] payloads;
     private final int[] bytesSent;
     private final DatagramWriter writer = new DatagramWriter();
-    private final Population.Sender source = new Population.Sender();
+    private final Population.Sender source;
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
     private TimingWheel timers = new TimingWheel();
@@ -73,6 +73,7 @@ final class Shard implements ShardPrograms.Shard {
 
     Shard(Plan plan, Population population, int index, Timing timing, EventSink sink, Worker worker) {
         this.population = population;
+        this.source = population.new Sender();
         this.layout = plan.layout();
         this.index = index;
         this.first = layout.first(index);
@@ -362,7 +363,8 @@ final class Shard implements ShardPrograms.Shard {
         }
         Interceptor interceptor = interceptors == null ? null : interceptors[local];
         if (interceptor != null) {
-            interceptor.onReceive(new Interceptor.Port(this, agent), Population.address(sender), bytes, offset, length);
+            interceptor.onReceive(
+                    new Interceptor.Port(this, agent), population.currentAddress(sender), bytes, offset, length);
         }
         agent.receive(now, source.of(sender), sentMillis, bytes, offset, length);
         settleProgram();
@@ -461,7 +463,7 @@ final class Shard implements ShardPrograms.Shard {
             datagrams.sent(current(), datagram.length());
         }
         long waitNanos = machines == null ? 0 : machines.chargeSend();
-        int receiver = Population.Sender.indexOf(to);
+        int receiver = population.receiver(to);
         if (receiver >= 0 && receiver < layout.agents()) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());

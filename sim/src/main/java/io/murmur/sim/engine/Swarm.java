@@ -20,9 +20,9 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
 import io.murmur.sim.store.InMemoryElectionStore;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -130,7 +130,15 @@ public final class Swarm implements AutoCloseable {
                 index,
                 agent -> agent.seeds(
                         nowNanos(),
-                        SeedList.of(seeds.stream().map(Population::address).toList())));
+                        SeedList.of(
+                                seeds.stream().map(population::currentAddress).toList())));
+    }
+
+    /** Returns the seeds with which the initial agents start. Only an elected tree has any. */
+    public List<Integer> initialSeeds() {
+        return plan.hierarchy() != null && plan.start() == Plan.Start.AT_REST
+                ? FormedTree.seedsAmong(plan.agents())
+                : List.of();
     }
 
     /** Makes an agent leave gracefully. */
@@ -260,7 +268,7 @@ public final class Swarm implements AutoCloseable {
 
     /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
     public void inject(int index, int allegedSender, byte[] bytes) {
-        Address from = Population.address(allegedSender);
+        Address from = population.currentAddress(allegedSender);
         if (plan.pairsMax() == 0) {
             command(index, agent -> agent.receive(nowNanos(), from, bytes, 0, bytes.length));
         }
@@ -269,6 +277,11 @@ public final class Swarm implements AutoCloseable {
     /** Stops an agent without notifying its peers. */
     public void crash(int index) {
         shardOf(index).stop(localIndex(index));
+    }
+
+    /** Gives a stopped agent a new address. Datagrams that are sent to its old one from now on vanish. */
+    public void move(int index) {
+        population.move(index);
     }
 
     /** Starts an agent that knows only its seeds. A restarted agent retains only its incarnation and last version. */
@@ -289,14 +302,13 @@ public final class Swarm implements AutoCloseable {
         if (clocks != null) {
             clocks.set(index, 0);
         }
-        List<Address> addresses = new ArrayList<>();
-        seeds.forEach(seed -> addresses.add(Population.address(seed)));
-        if (resumed != null) {
-            addresses.addAll(InMemoryElectionStore.peers(resumed));
-        }
+        SeedList addresses = new SeedList(
+                seeds.stream().map(population::currentAddress).toList(),
+                false,
+                resumed == null ? List.of() : InMemoryElectionStore.peers(resumed));
         List<Departure> dead = resumed == null ? List.of() : resumed.dead();
         command(index, agent -> {
-            agent.start(nowNanos(), SeedList.of(addresses));
+            agent.start(nowNanos(), addresses);
             agent.restoreDead(nowNanos(), dead);
             shard.startProgram();
         });
@@ -491,10 +503,11 @@ public final class Swarm implements AutoCloseable {
             NetworkConditions conditions,
             long startRound,
             BitSet dishonest,
+            Map<Integer, Address> moved,
             @Nullable Clocks clocks) {}
 
     Globals globals() {
-        return new Globals(conditions, startRound, dishonest, clocks);
+        return new Globals(conditions, startRound, dishonest, population.moved(), clocks);
     }
 
     void globals(Globals kept) {
@@ -502,6 +515,7 @@ public final class Swarm implements AutoCloseable {
         timing.conditions(conditions);
         startRound = kept.startRound;
         dishonest = kept.dishonest;
+        population.moved().putAll(kept.moved);
         clocks = kept.clocks;
         for (Shard shard : shards) {
             shard.setClocks(kept.clocks);

@@ -27,7 +27,8 @@ final class FaultDescriptions {
         return switch (incident.fault()) {
             case Fault.Crash _ -> plural(hit, "agent") + where + " crashed";
             case Fault.Restart restart ->
-                plural(hit, "agent") + " started again" + (restart.kept() ? " with what they held" : "");
+                plural(hit, "agent") + " started again" + (restart.moved() ? " at another address" : "")
+                        + (restart.kept() ? " with what they held" : "");
             case Fault.Forget _ -> plural(hit, "crashed agent") + " were forgotten";
             case Fault.Join _ -> plural(hit, "agent") + " joined";
             case Fault.Leave _ -> plural(hit, "agent") + where + " left";

@@ -71,7 +71,11 @@ final class FaultInjector {
         this.targets = new FaultTargets(swarm, choice, operations);
         this.network = new NetworkFaults(scenario, swarm, choice, targets);
         this.traffic = new HostileTraffic(swarm);
-        this.seedRefresher = new SeedRefresher(swarm, choice);
+        this.seedRefresher = new SeedRefresher(
+                swarm,
+                choice,
+                scenario.faults().stream()
+                        .anyMatch(fault -> fault instanceof Fault.Restart restart && restart.moved()));
         this.transientFaults = new TransientFaults(swarm);
         this.adversary = new Adversary(swarm);
         this.joined = scenario.agents();
@@ -143,6 +147,7 @@ final class FaultInjector {
         for (int index = 0; index < scenario.agents(); index++) {
             swarm.start(index, seeds);
         }
+        seedRefresher.track(scenario.agents(), seeds);
         return true;
     }
 
@@ -232,6 +237,9 @@ final class FaultInjector {
                 : stopped.sorted(Comparator.comparingLong(index -> mix(randomBits, index, 1)))
                         .limit(restart.count())
                         .toList();
+        if (restart.moved()) {
+            seedRefresher.move(Set.copyOf(chosen));
+        }
         boolean any = choice.member(randomBits) >= 0;
         for (int index : chosen) {
             if (backup != null) {

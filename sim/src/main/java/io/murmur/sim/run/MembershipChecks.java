@@ -35,8 +35,11 @@ final class MembershipChecks {
                         : roster -> stillDead.stream().noneMatch(index -> believesLive(roster, index)));
     }
 
-    /** Returns whether every live agent lists all of its live peers as alive. */
+    /** Returns whether every live agent lists all of its live peers as alive, at their current addresses. */
     boolean allKnown() {
+        if (swarm.population().anyMoved() && !allRosters(roster -> !roster.any(this::isAtFormerAddress))) {
+            return false;
+        }
         if (tree) { // an agent that moved to another group is LEFT in its former one
             return allRosters(roster -> noMember(
                     roster,
@@ -50,6 +53,13 @@ final class MembershipChecks {
             }
         }
         return allRosters(roster -> live.stream().allMatch(index -> believesAlive(roster, index)));
+    }
+
+    private boolean isAtFormerAddress(Member member) {
+        int index = member.status().live() ? view.indexOf(member) : -1;
+        return index >= 0
+                && UpdateTracker.judged(swarm, index)
+                && !member.address().equals(swarm.population().currentAddress(index));
     }
 
     /** Tests the status first, because looking at a member's agent is a cache miss. */

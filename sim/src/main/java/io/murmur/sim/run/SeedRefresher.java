@@ -2,13 +2,16 @@ package io.murmur.sim.run;
 
 import io.murmur.sim.engine.Swarm;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Refreshes the seeds of agents in a flat swarm. When all of an agent's seeds are gone it gets running ones, as a real
  * host does by resolving seed names again. Otherwise two parts of a swarm that know no live agent of each other would
- * never merge.
+ * never merge. In any swarm, the name of a seed that has moved resolves to its new address.
  */
 final class SeedRefresher {
     private static final int SEEDS = 3;
@@ -16,26 +19,57 @@ final class SeedRefresher {
     private final Swarm swarm;
     private final SeededChoice choice;
     private final Map<Integer, List<Integer>> seeds = new LinkedHashMap<>();
+    /** The agents that have a former address of a seed. */
+    private final Set<Integer> outdated = new LinkedHashSet<>();
 
-    SeedRefresher(Swarm swarm, SeededChoice choice) {
+    private final boolean flat;
+    /** Whether agents may move. Only then are the seeds of all agents worth their memory. */
+    private final boolean moves;
+
+    SeedRefresher(Swarm swarm, SeededChoice choice, boolean moves) {
         this.swarm = swarm;
         this.choice = choice;
+        this.flat = swarm.plan().hierarchy() == null;
+        this.moves = moves;
+        track(swarm.plan().agents(), swarm.initialSeeds());
+    }
+
+    /** Records the seeds of the initial agents. */
+    void track(int agents, List<Integer> initialSeeds) {
+        if (moves && !initialSeeds.isEmpty()) {
+            IntStream.range(0, agents).forEach(index -> seeds.put(index, initialSeeds));
+        }
+    }
+
+    /** Gives stopped agents new addresses. */
+    void move(Set<Integer> agents) {
+        agents.forEach(swarm::move);
+        seeds.forEach((index, its) -> {
+            if (swarm.running(index) && its.stream().anyMatch(agents::contains)) {
+                outdated.add(index);
+            }
+        });
     }
 
     /** Starts an agent; see {@link Swarm#start(int, List, boolean)}. */
     void start(int index, List<Integer> initialSeeds, boolean kept) {
         swarm.start(index, initialSeeds, kept);
-        if (swarm.plan().hierarchy() == null) {
+        if (flat || moves) {
             seeds.put(index, initialSeeds);
         }
     }
 
-    /** Replaces the seeds of agents whose seeds are all gone, before a round. */
+    /** Replaces the seeds of agents whose seeds are all gone or have moved, before a round. */
     void refresh(long round) {
         seeds.keySet().removeIf(index -> !UpdateTracker.live(swarm, index) && !swarm.paused(index));
         for (Map.Entry<Integer, List<Integer>> seeded : seeds.entrySet()) {
-            if (!swarm.paused(seeded.getKey())
-                    && seeded.getValue().stream().noneMatch(seed -> UpdateTracker.live(swarm, seed))) {
+            if (swarm.paused(seeded.getKey())) {
+                continue;
+            }
+            if (outdated.remove(seeded.getKey())) {
+                swarm.setSeeds(seeded.getKey(), seeded.getValue());
+            }
+            if (flat && seeded.getValue().stream().noneMatch(seed -> UpdateTracker.live(swarm, seed))) {
                 List<Integer> others = choice.members(choice.randomBits(round, seeded.getKey()), SEEDS);
                 if (!others.isEmpty()) {
                     seeded.setValue(others);

@@ -81,7 +81,7 @@ public sealed interface Fault {
         return switch (this) {
             case Crash crash -> new Crash(start, end, crash.share, crash.count, crash.of, crash.regions);
             case CutOff _ -> new CutOff(start, end);
-            case Restart restart -> new Restart(start, restart.kept, restart.count, restart.backupAge);
+            case Restart restart -> new Restart(start, restart.kept, restart.count, restart.backupAge, restart.moved);
             case Forget _ -> new Forget(start);
             case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
             case Loss loss -> new Loss(start, end, loss.share, loss.regions);
@@ -161,8 +161,9 @@ public sealed interface Fault {
      * @param kept whether they retain the state that they had when they stopped
      * @param count how many, drawn at random; 0 for all
      * @param backupAge if positive, their disks are restored from copies that are this many rounds old
+     * @param moved whether they get new addresses
      */
-    record Restart(int at, boolean kept, int count, int backupAge) implements Fault {
+    record Restart(int at, boolean kept, int count, int backupAge, boolean moved) implements Fault {
         public Restart {
             if (backupAge > 0 && !kept) {
                 throw new IllegalArgumentException("backupAge needs kept");
@@ -171,7 +172,7 @@ public sealed interface Fault {
 
         /** Restarts all stopped agents. */
         public Restart(int at, boolean kept) {
-            this(at, kept, 0, 0);
+            this(at, kept, 0, 0, false);
         }
 
         @Override

@@ -80,7 +80,11 @@ final class FaultKeys {
                     Key.integer(
                             "backupAge",
                             0,
-                            "with `kept`, their disks are restored from copies that are this many rounds old")),
+                            "with `kept`, their disks are restored from copies that are this many rounds old"),
+                    Key.flag(
+                            "moved",
+                            false,
+                            "whether they get new IP addresses, as pods do; nothing responds at the old ones")),
             kind(
                     "forget",
                     Fault.Forget.class,
