@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import com.github.benmanes.caffeine.cache.Interner;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
@@ -30,6 +31,7 @@ final class Shard implements ShardPrograms.Shard {
 
     private static final int GENERATION_SHIFT = 24;
     private static final int LOCAL_MASK = (1 << GENERATION_SHIFT) - 1;
+    private static final Interner<Bytes> VALUES = Interner.newWeakInterner();
 
     private final Population population;
     private final Plan.Layout layout;
@@ -49,6 +51,7 @@ final class Shard implements ShardPrograms.Shard {
     private final Population.Sender source;
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
+    private ContentStores contents = new ContentStores();
     private TimingWheel timers = new TimingWheel();
     private final PendingTimers pending = new PendingTimers();
     private @Nullable Toolkit tools;
@@ -113,7 +116,8 @@ final class Shard implements ShardPrograms.Shard {
                 pausedAgents,
                 interceptors,
                 pairs,
-                machines);
+                machines,
+                contents);
     }
 
     /** Restores the state of a shard with the same agents. */
@@ -129,6 +133,7 @@ final class Shard implements ShardPrograms.Shard {
         interceptors = image.interceptors();
         pairs = image.pairs();
         machines = image.machines();
+        contents = image.contents();
     }
 
     /** Restores an agent that has already started. */
@@ -159,6 +164,15 @@ final class Shard implements ShardPrograms.Shard {
     @Nullable
     Machines machines() {
         return machines;
+    }
+
+    ContentStores contents() {
+        return contents;
+    }
+
+    /** Stores a large value at the current agent. All agents share one copy of its bytes. */
+    void store(Hash content, Bytes value) {
+        contents.put(current, content, VALUES.intern(value), currentAgent().state());
     }
 
     Worker worker() {
@@ -497,6 +511,11 @@ final class Shard implements ShardPrograms.Shard {
     }
 
     @Override
+    public @Nullable Bytes content(Hash content) {
+        return contents.get(current, content);
+    }
+
+    @Override
     public boolean provesSenders() {
         return pairs != null;
     }
@@ -523,6 +542,9 @@ final class Shard implements ShardPrograms.Shard {
         sink.observe(current(), nowNanos, event);
         if (machines != null && event instanceof Event.EntryApplied) {
             machines.chargeVerify();
+        }
+        if (event instanceof Event.ContentFetched(Hash content, Bytes value)) {
+            store(content, value);
         }
         if (programs != null) {
             programs.observe(current, event);

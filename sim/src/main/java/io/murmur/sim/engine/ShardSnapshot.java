@@ -16,4 +16,5 @@ record ShardSnapshot(
         @Nullable PausedAgents paused,
         @Nullable Interceptor @Nullable [] interceptors,
         @Nullable PairKeys pairs,
-        @Nullable Machines machines) {}
+        @Nullable Machines machines,
+        ContentStores contents) {}

@@ -117,6 +117,19 @@ public final class Swarm implements AutoCloseable {
         return outcome[0];
     }
 
+    /** Stores a large value at a running agent, and returns the reference to write. */
+    public EntryDraft.LargeValue store(int index, Bytes value) {
+        Shard shard = shardOf(index);
+        Hash content = shard.tools().hasher().value(value.toArray(), 0, value.length());
+        command(index, _ -> shard.store(content, value));
+        return new EntryDraft.LargeValue(content, value.length());
+    }
+
+    /** Returns whether an agent stores the large value with this hash. */
+    public boolean stores(int index, Hash content) {
+        return shardOf(index).contents().get(localIndex(index), content) != null;
+    }
+
     /** Deletes a key at an agent. Returns null if the agent is stopped or paused. */
     public @Nullable Outcome delete(int index, byte[] key) {
         Outcome[] outcome = new Outcome[1];
@@ -292,13 +305,16 @@ public final class Swarm implements AutoCloseable {
     /**
      * Starts an agent as {@link #start(int, List)} does.
      *
-     * @param kept whether it also retains its entries, members, group and election state
+     * @param kept whether it also retains its entries, large values, members, group and election state
      */
     public void start(int index, List<Integer> seeds, boolean kept) {
         Shard shard = shardOf(index);
         Agent before = shard.agent(localIndex(index));
         Agent resumed = kept ? before : null;
         shard.install(localIndex(index), starter.next(shard, index, before, kept));
+        if (!kept) {
+            shard.contents().clear(localIndex(index));
+        }
         if (clocks != null) {
             clocks.set(index, 0);
         }

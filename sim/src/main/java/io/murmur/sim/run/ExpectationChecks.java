@@ -144,6 +144,7 @@ final class ExpectationChecks {
                 && deadlines.stream().allMatch(Deadline::over)
                 && stabilityChecks.stream().allMatch(StabilityCheck::over)
                 && (single || agreed())
+                && writers.largeValues().isOver()
                 && writers.merging().isOver(judged());
     }
 
@@ -179,7 +180,7 @@ final class ExpectationChecks {
         if (expectations.noWriteLost()) {
             checkWritesAccepted(all);
         }
-        long gone = expectations.writesSurvive() ? tracker.gone(swarm) : 0;
+        long gone = expectations.writesSurvive() ? writers.gone() : 0;
         if (gone > 0) {
             String what = gone + " of " + tracker.written() + " writes are held by nobody any more";
             all.add(new Violation(WRITES_SURVIVE, swarm.rounds(), what));
@@ -191,6 +192,7 @@ final class ExpectationChecks {
             all.addAll(expiries.violations());
         }
         all.addAll(writers.merging().violations(judged()));
+        all.addAll(writers.largeValues().violations());
         all.addAll(groups.violations());
         all.addAll(recovery.violations());
         all.addAll(health == null ? List.of() : health.violations());

@@ -440,7 +440,7 @@ public final class Simulation {
                 scenario.summary(),
                 checks.recovery().incidents(injector, swarm.rounds() >= roundsMax),
                 tracker.written(),
-                tracker.gone(swarm),
+                writers.gone(),
                 swarm.counters().lies(),
                 watchers.lies().count());
     }

@@ -9,6 +9,7 @@ import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.engine.Swarm;
@@ -39,6 +40,7 @@ final class WorkloadDriver {
     private final SeededChoice choice;
     private final OpinionWorkload opinions;
     private final MergingWorkload merging;
+    private final LargeValueReader largeValues;
     private final @Nullable ExpiryChecker expiries;
     private final List<String> keys = new ArrayList<>();
     private final Map<Hash, Entry> newest = new LinkedHashMap<>();
@@ -57,6 +59,7 @@ final class WorkloadDriver {
         this.choice = new SeededChoice(swarm, PURPOSE);
         this.opinions = new OpinionWorkload(workload, swarm);
         this.merging = new MergingWorkload(workload.merging(), swarm);
+        this.largeValues = new LargeValueReader(workload, swarm);
     }
 
     /** Issues the writes that are due before the next round. Returns false if there are none. */
@@ -64,6 +67,9 @@ final class WorkloadDriver {
         long round = swarm.rounds();
         boolean retried = !waiting.isEmpty();
         waiting.removeIf(write -> !swarm.running(write.writer) || (!swarm.paused(write.writer) && tryWrite(write)));
+        if (round > workload.to()) {
+            largeValues.read();
+        }
         if (round < workload.from() || round > workload.to()) {
             return retried;
         }
@@ -140,12 +146,22 @@ final class WorkloadDriver {
         if (write.value == null) {
             return swarm.delete(write.writer, key);
         }
-        if (!write.expires) {
+        boolean large = write.value.length() > Limits.VALUE_BYTES_CEILING;
+        if (!write.expires && !large) {
             return swarm.put(write.writer, key, write.value.toArray());
         }
-        EntryDraft.Value value = new EntryDraft.Value(write.value);
-        Lifetime lifetime = new Lifetime(workload.ttlMillis(), false);
+        EntryDraft.Content value = large ? swarm.store(write.writer, write.value) : new EntryDraft.Value(write.value);
+        Lifetime lifetime = write.expires ? new Lifetime(workload.ttlMillis(), false) : Lifetime.FOREVER;
         return swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, lifetime));
+    }
+
+    LargeValueReader largeValues() {
+        return largeValues;
+    }
+
+    /** Returns the number of accepted writes that no live agent has, or of whose large value none has a copy. */
+    long gone() {
+        return tracker.gone(swarm) + largeValues.lost();
     }
 
     MergingWorkload merging() {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class ScenarioKeys {
     static final int AGENTS_MAX = 1 << 24;
     static final int ROUNDS_MAX = 1_000_000;
-    private static final int VALUE_BYTES_MAX = 16 * 1_024;
+    private static final int VALUE_BYTES_MAX = 1 << 20;
     private static final int FANOUT_MAX = 31;
 
     static final Key<String> SUMMARY = Key.of(
@@ -170,7 +170,12 @@ final class ScenarioKeys {
                             ScenarioKeys::writesTo)
                     .omittedIf(Workload.class, workload -> workload.to() == workload.from()),
             Key.integer("perRound", 1, "writes before each of these rounds"),
-            Key.integer("valueBytes", Workload.VALUE_BYTES, 0, VALUE_BYTES_MAX, "the size of a value, in bytes"),
+            Key.integer(
+                    "valueBytes",
+                    Workload.VALUE_BYTES,
+                    0,
+                    VALUE_BYTES_MAX,
+                    "the size of a value, in bytes; above 16,384 it is a large value"),
             Key.integer("keys", 0, "the number of distinct keys, which are overwritten; 0 for a new key on each write"),
             Key.share("deletes", "the fraction of writes that delete an earlier key"),
             ENDING,

@@ -1,6 +1,7 @@
 package io.murmur.sim.scenario;
 
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.state.Limits;
 import io.murmur.sim.merging.MergingPlan;
 
 /**
@@ -69,6 +70,11 @@ public record Workload(
     /** Returns whether the workload has any writes, opinions or changes to values that merge. */
     boolean writesAny() {
         return perRound > 0 || opinions != Opinions.NONE || merging.perRound() > 0;
+    }
+
+    /** Returns whether values are replicated by reference. */
+    public boolean hasLargeValues() {
+        return valueBytes > Limits.VALUE_BYTES_CEILING;
     }
 
     /** Returns the number of datagrams that a value needs. */
