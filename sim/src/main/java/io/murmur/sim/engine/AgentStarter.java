@@ -185,7 +185,9 @@ final class AgentStarter {
         for (int local = 0; local < shard.count() && shard.first() + local < plan.agents(); local++) {
             int index = shard.first() + local;
             Roster roster = formed == null ? all : formed.roster(index);
-            state = atRest && roster != last ? factsOf(roster, shard.tools().hasher()) : state;
+            state = atRest && formed != null && roster != last
+                    ? factsOf(roster, shard.tools().hasher())
+                    : state;
             last = roster;
             Extension.Factory extension =
                     extension(index, formed == null ? KnownTree.NONE : formed.view(index), store(shard));

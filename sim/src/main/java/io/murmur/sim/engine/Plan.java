@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param shardSize agents per shard; does not affect results
  * @param conditions the initial network conditions
  * @param start the state in which the initial agents start
- * @param facts the facts that are in place if they start at rest
+ * @param facts the facts that are in place if they start at rest in a tree
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param machines the machines on which the agents run
  * @param programs the programs that the agents run, or null

@@ -1,5 +1,6 @@
 package io.murmur.sim.operation;
 
+import io.murmur.hierarchical.facts.FactNames;
 import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.facts.MemberFacts;
 import io.murmur.hierarchical.facts.Readings;
@@ -7,6 +8,7 @@ import io.murmur.hierarchical.facts.ServiceFact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -25,6 +27,9 @@ import java.util.Map;
 final class FactPublisher {
     private final Swarm swarm;
     private final FactPlan plan;
+    /** In a flat swarm, facts have the scope of the swarm, and all but the keys expire with their owner. */
+    private final Scope scope;
+
     private final ReportedValues values;
     private final List<Write> waiting = new ArrayList<>();
     /** The keys of the agents that have changed them. */
@@ -42,6 +47,7 @@ final class FactPublisher {
     FactPublisher(Swarm swarm, FactPlan plan) {
         this.swarm = swarm;
         this.plan = plan;
+        this.scope = swarm.plan().hierarchy() == null ? Scope.SWARM : Scope.GROUP;
         this.values = new ReportedValues(swarm, plan);
         for (int index = 0; swarm.age() > 0 && index < swarm.capacity(); index++) {
             adopt(index);
@@ -55,7 +61,7 @@ final class FactPublisher {
             return;
         }
         List<Entry> entries = new ArrayList<>();
-        agent.state().forEach(Scope.GROUP, entry -> {
+        agent.state().forEach(scope, entry -> {
             if (entry.owner() == agent.id()) {
                 entries.add(entry);
             }
@@ -111,7 +117,9 @@ final class FactPublisher {
 
     private boolean tryWrite(Write write) {
         Bytes key = Bytes.of(write.fact.key(swarm.population().id(write.agent)));
-        EntryDraft draft = new EntryDraft(key, new EntryDraft.Value(write.fact.value()), Scope.GROUP);
+        boolean withOwner = scope == Scope.SWARM && !write.fact.name().equals(FactNames.KEYS);
+        EntryDraft draft =
+                new EntryDraft(key, new EntryDraft.Value(write.fact.value()), scope, new Lifetime(0, withOwner));
         return swarm.write(write.agent, draft) instanceof Outcome.Written;
     }
 

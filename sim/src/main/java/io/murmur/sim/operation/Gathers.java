@@ -1,7 +1,10 @@
 package io.murmur.sim.operation;
 
+import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.aggregate.Definition;
+import io.murmur.hierarchical.facts.FactIndex;
+import io.murmur.hierarchical.facts.Facts;
 import io.murmur.hierarchical.facts.Where;
 import io.murmur.hierarchical.gather.Coverage;
 import io.murmur.hierarchical.gather.GatherEvent;
@@ -9,11 +12,15 @@ import io.murmur.hierarchical.gather.Gathered;
 import io.murmur.hierarchical.gather.query.AggregateQuery;
 import io.murmur.hierarchical.gather.query.BestQuery;
 import io.murmur.hierarchical.gather.query.GatherQuery;
+import io.murmur.hierarchical.gather.query.GroupState;
 import io.murmur.hierarchical.gather.query.HolderQuery;
 import io.murmur.hierarchical.gather.query.MemberFilter;
 import io.murmur.hierarchical.gather.query.MemberQuery;
+import io.murmur.hierarchical.gather.query.SignedQuery;
 import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.wire.Family;
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.state.Entry;
 import io.murmur.sim.engine.Swarm;
@@ -62,11 +69,26 @@ final class Gathers {
         pending.put(number, new Pending(run, query instanceof HolderQuery held ? judge.holders(held) : new BitSet()));
         long withinNanos = operation.deadlineMillis() * NANOS_PER_MILLI;
         if (start.agent() >= 0) {
-            swarm.command(
-                    start.agent(),
-                    agent -> ((Hierarchy) agent.extension()).gather(swarm.nowNanos(), number, query, withinNanos));
+            swarm.command(start.agent(), agent -> {
+                if (agent.extension() instanceof Hierarchy tree) {
+                    tree.gather(swarm.nowNanos(), number, query, withinNanos);
+                } else {
+                    complete(start.agent(), number, query, answerAlone(agent, query));
+                }
+            });
         }
         return run;
+    }
+
+    /** In a flat swarm an agent answers from its own roster and state, as its host does. */
+    private <A> Gathered<A> answerAlone(Agent agent, GatherQuery<A> query) {
+        Facts facts = new FactIndex(ValueInterner.NONE).current(agent.state());
+        A answer = query.answer(new GroupState(0, agent.roster(), facts, agent.state()));
+        int agents = agent.roster().live();
+        if (query instanceof SignedQuery<A> signed) {
+            answer = ((FlatSwarm) agent.extension()).sign(swarm.nowNanos(), signed, answer, agents);
+        }
+        return new Gathered<>(answer, Coverage.ofGroup(agents), Gathered.Outcome.WHOLE, 0);
     }
 
     private static Run describe(Operation.Gather operation, Run.Start start) {
@@ -107,14 +129,17 @@ final class Gathers {
 
     /** Finishes the run of a gather, unless the kernel started it for its own purposes. */
     void complete(int agent, GatherEvent.Completed<?> event) {
-        Pending asked = pending.get(event.number());
+        complete(agent, event.number(), event.query(), event.result());
+    }
+
+    private void complete(int agent, long number, GatherQuery<?> query, Gathered<?> result) {
+        Pending asked = pending.get(number);
         if (asked == null || asked.run.agent != agent || !asked.run.isOpen()) {
             return;
         }
-        pending.remove(event.number());
-        Gathered<?> result = event.result();
+        pending.remove(number);
         Judgement judgement = new Judgement(!result.partial());
-        String answer = judge.judge(event.query(), result, asked.run.round, asked.holders, judgement);
+        String answer = judge.judge(query, result, asked.run.round, asked.holders, judgement);
         asked.run.finish(judgement.verdict(), result.durationNanos(), answer + coverage(result) + judgement.faults());
     }
 

@@ -4,6 +4,7 @@ import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.census.CensusEvent;
 import io.murmur.hierarchical.gather.GatherEvent;
+import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.index.IndexEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
@@ -20,7 +21,6 @@ import io.murmur.sim.scenario.Operation;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -49,15 +49,16 @@ public final class Operations {
 
     private record Measurement(FootprintMeter meter, int rounds) {}
 
-    /** Takes the events that the swarm's sinks buffer. The scenario must have a tree. */
+    /** Takes the events that the swarm's sinks buffer. */
     public Operations(Scenario scenario, Swarm swarm, OperationEvents events) {
         this.scenario = scenario;
         this.swarm = swarm;
         this.events = events;
-        groupMax = Objects.requireNonNull(scenario.hierarchy()).formation().groupMax();
+        HierarchySettings tree = scenario.hierarchy();
+        groupMax = tree == null ? scenario.places() : tree.formation().groupMax();
         Bounds bounds = Bounds.of(
                 swarm.plan().settings(), groupMax, scenario.network().lossMax(), true, scenario.degradesLocalHealth());
-        boolean inPlace = scenario.bootstrap().isAtRest() || swarm.age() > 0;
+        boolean inPlace = (tree != null && scenario.bootstrap().isAtRest()) || swarm.age() > 0;
         boolean settled = swarm.age() == 0 && (inPlace || scenario.facts().perAgent() == 0);
         truth = new Truth(swarm, bounds.deathRounds(), settled);
         facts = new FactPublisher(swarm, scenario.facts());

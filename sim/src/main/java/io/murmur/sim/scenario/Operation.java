@@ -12,6 +12,11 @@ public sealed interface Operation {
     /** Returns the rounds, in ascending order. */
     List<Integer> at();
 
+    /** Returns whether the simulator can run this only in a tree. */
+    default boolean needsTree() {
+        return this instanceof Count || this instanceof Lookup || this instanceof Register || this instanceof Publish;
+    }
+
     /** Returns the index of the agent that does it, or {@link #RANDOM}. */
     default int agent() {
         return RANDOM;

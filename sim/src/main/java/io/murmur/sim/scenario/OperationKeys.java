@@ -22,7 +22,7 @@ final class OperationKeys {
     static final KeyGroup<FactPlan> FACTS = KeyGroup.of(
             "facts",
             FactPlan.class,
-            "What every agent of a tree publishes in its group. In an elected tree, it is in place at the start.",
+            "What every agent publishes in its group, or to a flat swarm. In an elected tree, it is in place at the start.",
             "",
             Key.integer("tags", 0, 0, TAGS_MAX, "the number of tags per agent, named `tag0`, `tag1` and so on"),
             Key.integer(
@@ -239,12 +239,7 @@ final class OperationKeys {
     /** The key {@code operations} itself. */
     static final Key<List<Operation>> KEY = Key.of(
                     "operations",
-                    KeyHelp.ofNested(
-                            "",
-                            "What agents of a tree are asked to do. Each has a kind and a time.",
-                            "",
-                            COMMON,
-                            KINDS),
+                    KeyHelp.ofNested("", "What agents are asked to do. Each has a kind and a time.", "", COMMON, KINDS),
                     root -> root.sections("operations").stream()
                             .map(OperationKeys::operation)
                             .toList())

@@ -91,8 +91,8 @@ public record Scenario(
             throw new IllegalArgumentException(
                     "loss in a region needs a network of at most " + Ways.REGIONS_MAX + " regions");
         }
-        if (topology == Topology.FLAT && (facts.perAgent() > 0 || !operations.isEmpty())) {
-            throw new IllegalArgumentException("facts and operations need topology hierarchical");
+        if (topology == Topology.FLAT && operations.stream().anyMatch(Operation::needsTree)) {
+            throw new IllegalArgumentException("count, lookup, register and publish need topology hierarchical");
         }
         if (machines.isSet() && timing != TimingKind.NETWORK) {
             throw new IllegalArgumentException("machines need timing network");

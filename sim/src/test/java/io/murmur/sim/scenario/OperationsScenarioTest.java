@@ -138,9 +138,9 @@ class OperationsScenarioTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        bootstrap: elected          | needs topology hierarchical
-        facts: {tags: 1}            | need topology hierarchical
-        operations: [{kind: tally}] | need topology hierarchical
+        bootstrap: elected           | needs topology hierarchical
+        operations: [{kind: lookup}] | need topology hierarchical
+        operations: [{kind: count}]  | need topology hierarchical
         """)
     void aFlatSwarmIsRefused(String text, String reason) {
         String message = String.valueOf(assertThrows(ScenarioException.class, () -> parse(text)));
