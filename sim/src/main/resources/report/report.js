@@ -85,12 +85,34 @@
 
   const colour = name => () => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
+  const applied = chosen.faults.filter(fault => fault.agents > 0);
+
+  /** Shades the rounds of each fault. A fault without duration is a line. */
+  function markFaults({ctx, bbox, valToPos}) {
+    const x = round => Math.min(bbox.left + bbox.width, Math.max(bbox.left, valToPos(round, 'x', true)));
+    const spans = new Path2D();
+    const starts = new Path2D();
+    applied.forEach(fault => {
+      spans.rect(x(fault.from), bbox.top, x(fault.to) - x(fault.from), bbox.height);
+      starts.rect(x(fault.from), bbox.top, devicePixelRatio, bbox.height);
+    });
+    ctx.save();
+    ctx.fillStyle = colour('--bad')();
+    ctx.globalAlpha = 0.1;
+    ctx.fill(spans);
+    ctx.globalAlpha = 0.5;
+    ctx.fill(starts);
+    ctx.restore();
+  }
+
   /** Builds a time chart. The arrow keys move its cursor, and the legend shows the values under it. */
   function chart(caption, times, unit, lines, format, top) {
     const host = make('div', {class: 'chart', tabindex: 0, role: 'img', 'aria-label': caption});
     const axis = {stroke: colour('--faint'), grid: {stroke: colour('--line'), width: 1}, ticks: {stroke: colour('--line')}};
     const single = times.length < 60;
+    const marked = times === roundTimes && applied.length > 0;
     const options = {
+      hooks: {drawAxes: marked ? [markFaults] : []},
       width: 600,
       height: 280,
       scales: {x: {time: false}, y: {range: (u, least, most) => [0, top || (most > 0 ? most * 1.05 : 1)]}},
@@ -121,7 +143,7 @@
       }
     });
     charts.push({plot, host});
-    return make('figure', {}, make('figcaption', {}, caption), host);
+    return make('figure', {}, make('figcaption', {}, caption + (marked ? '; faults are shaded' : '')), host);
   }
 
   function fit() {
@@ -251,9 +273,26 @@
     }
     section('Faults' + which,
       table(['.fault', 'first round', 'last round', 'recovered after'],
-        chosen.faults.filter(fault => fault.agents > 0).map(fault => [fault.what, number(fault.from), number(fault.to - 1),
+        applied.map(fault => [fault.what, number(fault.from), number(fault.to - 1),
           fault.recoveredRounds === null ? 'not observed' : rounds(fault.recoveredRounds)])),
       make('p', {}, 'Lost writes (on no live agent at the end): ' + number(chosen.writesLost) + '.'));
+  }
+
+  const OPERATIONS_MAX = 200;
+
+  function operations() {
+    const all = chosen.operations || [];
+    if (all.length === 0) {
+      return;
+    }
+    const shown = all.filter((operation, i) => i < OPERATIONS_MAX || operation.verdict === 'wrong');
+    section('Operations' + which,
+      shown.length === all.length ? null
+        : make('p', {}, plural(all.length, 'operation') + '. The first ' + OPERATIONS_MAX + ', and all with a wrong answer:'),
+      table(['round', '.operation', 'agent', 'time', 'datagrams', '.verdict', '.answer'],
+        shown.map(operation => [number(operation.round), (operation.kind + ' ' + operation.what).trim(),
+          operation.agent < 0 ? 'none' : number(operation.agent), time(operation.millis),
+          (operation.datagramsShared ? '~' : '') + number(operation.datagrams), operation.verdict, operation.answer])));
   }
 
   function deaths() {
@@ -407,6 +446,7 @@
   everyRun();
   traffic();
   faults();
+  operations();
   deaths();
   elections();
   tree();

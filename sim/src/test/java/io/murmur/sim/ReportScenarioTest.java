@@ -37,6 +37,7 @@ class ReportScenarioTest {
         faults:
           - {kind: crash, at: 4, count: 9}
           - {kind: partition, from: 6, to: 30, share: 0.4}
+        operations: [{kind: members, at: 2}]
         expectations: {heldWithinRounds: 8}
         # </script><script>document.title = 'broken out'</script>
         """;
@@ -177,10 +178,12 @@ class ReportScenarioTest {
         assertTrue(seen.contains("1 violation:"), seen);
         assertTrue(seen.contains("cut &amp; &lt;b&gt;crashed.yaml"), "the name is text");
         assertFalse(seen.contains("<title>broken out"), "the scenario's comment is text");
-        for (String section :
-                List.of("Spread", "Datagrams", "Faults", "Failure detection", "Slowest paths", "Replay")) {
+        for (String section : List.of(
+                "Spread", "Datagrams", "Faults", "Operations", "Failure detection", "Slowest paths", "Replay")) {
             assertTrue(seen.contains("<h2>" + section), section);
         }
+        assertTrue(seen.contains(">the first 60 of 60;"), "the answer of the operation");
+        assertEquals(3, seen.split("; faults are shaded</figcaption>").length - 1, "the charts by round");
         assertEquals(4, seen.split("<canvas").length - 1, "charts");
     }
 }
