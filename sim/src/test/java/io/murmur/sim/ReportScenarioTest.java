@@ -168,6 +168,13 @@ class ReportScenarioTest {
     }
 
     @Test
+    void factsAreNotShownAsUpdatesThatNeverArrived() throws IOException {
+        Path scenario = Files.writeString(directory.resolve("facts.yaml"), "agents: 20\nfacts: {tags: 1}\n");
+        JsonNode data = data(report(0, "--scenario", scenario.toString()));
+        assertEquals(1, data.at("/spread/updates").asInt());
+    }
+
+    @Test
     void aFailedRunIsReportedAndItsTextIsEscaped() throws IOException, InterruptedException {
         JsonNode data = data(failed());
         assertEquals(CUT_AND_CRASHED, data.get("scenarioText").asText());

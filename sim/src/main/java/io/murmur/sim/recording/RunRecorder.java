@@ -23,7 +23,7 @@ public final class RunRecorder implements RunObserver {
     private final List<RunListener> listeners;
     private final Map<EntryId, Tracked> updates = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
-    /** Programs can write without limit and on any thread, and nothing tracks how far their writes have spread. */
+    /** Nothing tracks how far facts or the writes of programs have spread. Programs also write on any thread. */
     private final boolean workloadOnly;
 
     private long intervalNanos;
@@ -56,7 +56,7 @@ public final class RunRecorder implements RunObserver {
      */
     public RunRecorder(List<RunListener> listeners, Scenario scenario) {
         this.listeners = List.copyOf(listeners);
-        this.workloadOnly = scenario.program().isSet();
+        this.workloadOnly = scenario.program().isSet() || scenario.hasOperations();
         listeners.forEach(listener -> listener.onPrepare(scenario));
     }
 
