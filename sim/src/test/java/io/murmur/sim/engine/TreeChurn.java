@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -36,7 +35,6 @@ final class TreeChurn {
     private final SmallTree tree;
     private final List<String> steps = new ArrayList<>();
     private final List<byte[]> writes = new ArrayList<>();
-    private final Set<String> shortfalls = new TreeSet<>();
     private final List<Integer> crashed = new ArrayList<>();
     private final Map<Integer, SwarmTerm> known = new HashMap<>();
     /** The highest term in which an agent has acted for the swarm. */
@@ -59,8 +57,8 @@ final class TreeChurn {
         steps.add("groups of " + groupMin + " to " + groupMax);
     }
 
-    /** Throws if a guarantee is broken. Returns what fell short of the usual outcome, within the documented limits. */
-    Set<String> run() {
+    /** Throws if a guarantee is broken. */
+    void run() {
         try (tree) {
             tree.afterEachRound(this::checkTerms);
             tree.grow(random.nextInt(6, 60));
@@ -77,7 +75,6 @@ final class TreeChurn {
             settle();
             await("every agent has every write", () -> writes.stream().allMatch(this::isEverywhere));
             resolveLosses();
-            return shortfalls;
         }
     }
 
@@ -171,8 +168,8 @@ final class TreeChurn {
     }
 
     private void resolveLosses() {
-        if (partitionsOnly && !tree.await(SETTLE_SECONDS, () -> tree.allKnowAsLost(Set.of()))) {
-            shortfalls.add("seed " + seed + ": a group stays lost although no agent stopped");
+        if (partitionsOnly) {
+            await("no group is lost, as no agent stopped", () -> tree.allKnowAsLost(Set.of()));
         }
         int operator = pick(tree.running(), 1).getFirst();
         await("all agents know the same lost groups", () -> tree.allKnowAsLost(tree.lost(operator)));
@@ -191,12 +188,7 @@ final class TreeChurn {
         for (int index : tree.acting()) {
             SwarmTerm term = tree.view(index).leader().term();
             check(generations.add(List.of(term.group(), term.generation())), "two agents act in " + term);
-            if (!divided && term.value() < highest) {
-                check(
-                        term.generation() < highest / SwarmTerm.GENERATION,
-                        "agent " + index + " acts in " + term + " after " + highest);
-                shortfalls.add("seed " + seed + ": an agent that never knew a generation acts in an earlier one");
-            }
+            check(divided || term.value() >= highest, "agent " + index + " acts in " + term + " after " + highest);
             highest = Math.max(divided ? 0 : highest, term.value());
         }
         if (tree.swarm.rounds() % (5 * SmallTree.ROUNDS_PER_SECOND) == 0) {
