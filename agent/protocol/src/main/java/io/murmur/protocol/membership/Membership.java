@@ -211,7 +211,8 @@ public final class Membership implements Piggyback {
                     claimed, current.status(), source, broadcast || (claimed.status() != Status.ALIVE && !announced));
         } else if (claimed.incarnation() == current.incarnation()
                 && !claimed.address().equals(current.address())) {
-            duplicates().warn(current, claimed, 1);
+            // a notification is such a claim, so two agents could otherwise exchange them for ever
+            duplicates().warn(current, claimed, settings.probeIntervalNanos());
         } else if (claimed.status() == Status.SUSPECT && claimed.incarnation() == current.incarnation()) {
             confirm(claimed, source);
         } else if (claimed.status() == Status.DEAD && current.status() == Status.LEFT) {
