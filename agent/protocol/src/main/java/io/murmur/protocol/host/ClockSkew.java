@@ -200,12 +200,10 @@ public final class ClockSkew {
         }
     }
 
-    /**
-     * Returns the median. Of two middle values it picks the one nearer 0, so agreeing with half of the peers suffices.
-     */
+    /** Returns the median. This agent's own 0 decides between two middle values, so half of the peers cannot move it. */
     private static long median(long[] ascending) {
         long upper = ascending[ascending.length / 2];
         long lower = ascending[(ascending.length - 1) / 2];
-        return Math.abs(lower) < Math.abs(upper) ? lower : upper;
+        return Math.clamp(0, lower, upper);
     }
 }
