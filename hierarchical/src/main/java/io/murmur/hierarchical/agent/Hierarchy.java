@@ -434,6 +434,10 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         if (bridge != null) {
             bridge.tick(startup);
         }
+        if (startup == null && local.group() == 0 && treeProtocol.moves().searchesInVain()) {
+            startup = new Startup(local, groups.settings(), groups, treeProtocol.moves());
+            startup.search();
+        }
         if (startup != null && startup.tick()) {
             startup = null;
         }

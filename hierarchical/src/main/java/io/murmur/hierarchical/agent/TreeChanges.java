@@ -126,8 +126,9 @@ final class TreeChanges {
 
     /** Responds to an agent that still lists this one as a member of its group. */
     private void onInquiry(TreeMessage.Inquiry inquiry, long from, Reply reply) {
-        if (inquiry.group() != local.group() && !redirectIfDissolved(inquiry.group(), from, reply)) {
-            moves.deny(inquiry.group(), reply);
+        if (inquiry.group() != local.group()) {
+            var _ = redirectIfDissolved(inquiry.group(), from, reply);
+            moves.deny(inquiry.group(), reply); // a member that rejects the order would list this agent for ever
         }
     }
 

@@ -63,6 +63,9 @@ public final class GroupMoves {
 
     private long mergedNanos;
 
+    /** When this agent last left a group to search for another. */
+    private long soughtNanos;
+
     /** Null unless the agent is orphaned. */
     private @Nullable Refounding refounding;
 
@@ -121,7 +124,14 @@ public final class GroupMoves {
         groups.leave();
         groups.tree(KnownTree.NONE);
         local.enter(Lifecycle.JOINING);
+        soughtNanos = local.nowNanos();
         finder().start(contacts, former);
+    }
+
+    /** Returns whether this agent has searched for so long that no other group may exist. */
+    public boolean searchesInVain() {
+        return local.lifecycle() == Lifecycle.JOINING
+                && local.nowNanos() - soughtNanos >= settings.formation().refoundNanos();
     }
 
     /** Leaves a group that is merged, and joins the one with these nodes. */

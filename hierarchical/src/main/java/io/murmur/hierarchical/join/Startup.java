@@ -66,7 +66,8 @@ public final class Startup {
         }
     }
 
-    private void search() {
+    /** Searches for a group, and founds one if there is none. */
+    public void search() {
         searches = true;
         restartWait();
         if (local.lifecycle() == Lifecycle.READY) { // no seeds to wait for

@@ -115,7 +115,9 @@ public final class DirectorySync {
             TreeMessage later = new TreeMessage.Above(above.height(), above.reach(), above.whole(), known);
             reply.add(TreeCodec.wrap(later));
         }
-        groups.tree(tree.top() > above.height() ? tree.upTo(above.height()) : tree);
+        // a sender that does not reach its top may have restarted, and not know the units above it
+        boolean lower = tree.top() > above.height() && above.reach() >= above.height();
+        groups.tree(lower ? tree.upTo(above.height()) : tree);
         if (membership != null) {
             groups.updateMembers(membership); // the unit may have new members
         }

@@ -155,7 +155,7 @@ public final class Reports {
         Summary summary = membership.level() == 0
                 ? Summaries.own(local, groups)
                 : summaries().of(membership.level() - 1);
-        groups.tree(groups.tree().knowing(groups.tree().replicatedLevel(membership.level(), local.id())));
+        keepDirectories(groups.tree().replicatedLevel(membership.level(), local.id()));
         long chain = groups.tree().chainDigest(membership.level(), reach, whole);
         if (membership.level() == 0 && isRedundant(membership, leader, summary, chain)) {
             return;
@@ -173,6 +173,24 @@ public final class Reports {
         groups.reportedTo(leader.id());
         TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
+    }
+
+    /**
+     * Drops the directories above a level, except those of units that this agent still leads. A retired leader needs
+     * its directory to find a successor.
+     */
+    private void keepDirectories(int replicated) {
+        int kept = replicated;
+        for (int level = 1; level <= groups.highest(); level++) {
+            LocalGroup unit = groups.at(level);
+            if (unit != null && unit.isRetired() && unit.leads()) {
+                kept = Math.max(kept, level);
+                if (groups.tree().directory(level) == null) {
+                    groups.tree(groups.tree().with(Directory.empty(unit.group(), level)));
+                }
+            }
+        }
+        groups.tree(groups.tree().knowing(kept));
     }
 
     /** A node always reports, because only its reports show which directories it lacks. */

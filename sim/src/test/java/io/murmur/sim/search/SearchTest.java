@@ -1,12 +1,18 @@
 package io.murmur.sim.search;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.sim.scenario.Scenario;
+import io.murmur.sim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SearchTest {
@@ -23,6 +29,16 @@ class SearchTest {
                                 violations.forEach(found -> failures.add(scenario.name() + ": " + found)));
 
         assertEquals(List.of(), failures);
+    }
+
+    /** Each file names the guarantee that the search once found violated. */
+    @Test
+    void noSavedFailureRecurs() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/found"))) {
+            assertAll(files.sorted()
+                    .map(file -> () -> assertEquals(
+                            List.of(), Search.violations(ScenarioReader.read(file.toString())), file.toString())));
+        }
     }
 
     @Test
