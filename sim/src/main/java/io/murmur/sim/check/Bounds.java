@@ -17,6 +17,13 @@ public record Bounds(
     /** Heal intervals within which an agent must notice a healed partition. It contacts dead members once in each. */
     private static final int HEAL_INTERVALS = 6;
 
+    /** Returns the longest time between two probes of one agent, in rounds. */
+    public int probeRounds() {
+        long nanos = (1 + settings.membership().awarenessMax())
+                * settings.membership().probeIntervalNanos();
+        return (int) Math.ceilDiv(nanos, settings.gossip().intervalNanos());
+    }
+
     /** Multiplies the convergence bound. An update larger than a datagram needs several datagrams for each hop. */
     public Bounds withSlowness(int times) {
         return new Bounds(times * agreementRounds, deathRounds, refutationRounds, datagramsPerRound, settings);

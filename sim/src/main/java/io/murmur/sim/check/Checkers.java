@@ -23,7 +23,7 @@ public final class Checkers {
                 new IntegrityChecker(),
                 new StateEqualityChecker(),
                 new ConvergenceChecker(bounds.agreementRounds()),
-                new FailureDetectionChecker(bounds.deathRounds(), bounds.refutationRounds()),
+                new FailureDetectionChecker(bounds.deathRounds(), bounds.refutationRounds(), bounds.probeRounds()),
                 new BoundsChecker(bounds),
                 new SingleLeaderChecker());
     }

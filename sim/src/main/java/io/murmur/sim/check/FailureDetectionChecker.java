@@ -18,10 +18,13 @@ public final class FailureDetectionChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("the dead, and only the dead, are seen dead");
     private final int deathRounds;
     private final int refutationRounds;
+    private final int probeRounds;
     /** Live agents that are marked dead, with the round in which that was first seen. */
     private Map<Integer, Long> markedDead = new HashMap<>();
 
-    public FailureDetectionChecker(int deathRounds, int refutationRounds) {
+    /** Takes the {@link Bounds} of the same names. */
+    public FailureDetectionChecker(int deathRounds, int refutationRounds, int probeRounds) {
+        this.probeRounds = probeRounds;
         this.deathRounds = deathRounds;
         this.refutationRounds = refutationRounds;
     }
@@ -39,30 +42,49 @@ public final class FailureDetectionChecker implements Checker {
         for (int observer : observers(view.capacity())) {
             Roster roster = view.running(observer) ? view.roster(observer) : null;
             if (roster != null && roster != last && needsCheck(view, roster)) {
-                roster.forEach(member -> checkMember(view, observer, member, before));
+                long bound = deathBound(view, roster);
+                roster.forEach(member -> checkMember(view, observer, member, bound, before));
             }
             last = roster;
         }
+    }
+
+    /** Each member that a liar has invented takes a turn in the cycle of probes. */
+    private long deathBound(ObservedSwarm view, Roster roster) {
+        long[] bound = {deathRounds};
+        if (view.calmRounds() > deathRounds) {
+            roster.forEach(member -> bound[0] += view.indexOf(member) < 0 ? probeRounds : 0);
+        }
+        return bound[0];
     }
 
     private boolean needsCheck(ObservedSwarm view, Roster roster) {
         return roster.dead() > 0 || view.calmRounds() > deathRounds;
     }
 
-    private void checkMember(ObservedSwarm view, int observer, Member member, Map<Integer, Long> before) {
+    private void checkMember(ObservedSwarm view, int observer, Member member, long bound, Map<Integer, Long> before) {
         int index = view.indexOf(member);
         boolean runs = view.running(index);
-        if (!runs && member.status().live() && view.calmRounds() > deathRounds) {
+        if (!runs && member.status().live() && view.calmRounds() > bound) {
             findings.add(
                     view.round(),
                     "agent " + observer + " believes crashed agent " + index + " " + member.status() + ", "
-                            + view.calmRounds() + " calm rounds on; the bound is " + deathRounds);
+                            + view.calmRounds() + " calm rounds on; the bound is " + bound);
         }
-        if (runs && member.status() == Status.DEAD) {
+        if (runs && member.status() == Status.DEAD && !isUnreachable(view, observer, index, member)) {
             long since = before.getOrDefault(index, view.round());
             markedDead.put(index, since);
             checkRefutation(view, observer, index, since);
         }
+    }
+
+    /** An agent that returns without its disk, at another address and in another group, is new to all who knew it. */
+    private static boolean isUnreachable(ObservedSwarm view, int observer, int index, Member member) {
+        Roster own = view.roster(index);
+        Member self = own == null ? null : own.find(member.id());
+        return view.group(observer) != view.group(index)
+                && self != null
+                && !self.address().equals(member.address());
     }
 
     /**

@@ -33,6 +33,7 @@ public final class MonotonicVersionChecker implements Checker {
     private final long driftNanos;
     private @Nullable Object[] processes = new Object[0];
     private @Nullable State[] states = new State[0];
+    private long[] groups = new long[0];
 
     /**
      * Creates the checker.
@@ -59,15 +60,18 @@ public final class MonotonicVersionChecker implements Checker {
         if (states.length != view.capacity()) {
             processes = new Object[view.capacity()];
             states = new State[view.capacity()];
+            groups = new long[view.capacity()];
         }
         State mostCollected = mostCollected(view);
         for (int agent = 0; agent < states.length; agent++) {
             State now = view.state(agent);
             State before = states[agent];
             Object life = view.process(agent);
+            boolean moved = groups[agent] != view.group(agent);
             if (before != null && now != null && Objects.equals(life, processes[agent]) && !before.equals(now)) {
-                compare(view.round(), agent, before, now, mostCollected);
+                compare(view.round(), agent, moved, before, now, mostCollected);
             }
+            groups[agent] = view.group(agent);
             states[agent] = now;
             processes[agent] = life;
         }
@@ -85,7 +89,7 @@ public final class MonotonicVersionChecker implements Checker {
         return mostCollected;
     }
 
-    private void compare(long round, int agent, State before, State now, @Nullable State mostCollected) {
+    private void compare(long round, int agent, boolean moved, State before, State now, @Nullable State mostCollected) {
         Transition transition = new Transition(before.root(), now.root());
         if (known.contains(transition)) {
             return;
@@ -96,7 +100,7 @@ public final class MonotonicVersionChecker implements Checker {
             Entry held = now.get(entry.key());
             boolean own = raised && entry.isTombstone() && entry.version() <= now.watermark();
             boolean collected = own || collected(mostCollected, entry);
-            boolean regrouped = held == null && entry.scope() == Scope.GROUP;
+            boolean regrouped = (held == null || moved) && entry.scope() == Scope.GROUP;
             boolean corrected = held != null
                     && Version.millis(entry.version()) - Version.millis(held.version()) > driftNanos / NANOS_PER_MILLI
                     && held.owner() == entry.owner()

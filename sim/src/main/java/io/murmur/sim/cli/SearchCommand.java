@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
-        description = "Runs random scenarios, which combine sizes, workloads and faults, and end with two calm minutes."
+        description = "Runs random scenarios, which combine sizes, workloads and faults, and end with calm minutes."
                 + " Shrinks each failure, and writes it as a scenario file.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:no scenario failed", "1:a scenario failed", "2:invalid command"})

@@ -53,7 +53,7 @@ final class GatherJudge {
      */
     @SuppressWarnings("unchecked") // a query determines the type of its answer
     String judge(GatherQuery<?> query, Gathered<?> result, long asked, BitSet held, Judgement to) {
-        if (query instanceof AggregateQuery && result.coverage().changing()) {
+        if (result.coverage().changing()) {
             to.allowRepeats();
         }
         to.count("agents covered", result.coverage().agents(), truth.count(asked, index -> true));

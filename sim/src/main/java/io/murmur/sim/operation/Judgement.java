@@ -18,7 +18,10 @@ final class Judgement {
         this.whole = whole;
     }
 
-    /** Allows the answer to count agents twice, as the halves of a splitting group may both list them. */
+    /**
+     * Allows the answer to count too many. The halves of a splitting group may both list an agent, and a member without
+     * a leader may list the dead.
+     */
     void allowRepeats() {
         repeats = true;
     }
@@ -30,7 +33,7 @@ final class Judgement {
     /** Compares a count. Even a partial answer must not count too many. */
     void count(String what, int answered, Truth.Range truth) {
         differs |= answered != truth.exact();
-        if (answered > (repeats ? 2L : 1L) * truth.most() || (whole && answered < truth.least())) {
+        if ((answered > truth.most() && !repeats) || (whole && answered < truth.least())) {
             fault(answered + " " + what + " instead of " + truth.exact());
         }
     }
@@ -46,7 +49,7 @@ final class Judgement {
     /** Records that the answer lists an agent that does not belong there, which may have been true recently. */
     void lists(int agent, boolean possible) {
         differs = true;
-        if (!possible) {
+        if (!possible && !repeats) {
             fault("lists agent " + agent + ", which is dead or does not match");
         }
     }
@@ -54,14 +57,17 @@ final class Judgement {
     /** Records whether the answer equals the truth in some respect, and whether it may have done so recently. */
     void compare(boolean exact, boolean possible, String otherwise) {
         differs |= !exact;
-        if (!possible) {
+        if (!possible && !repeats) {
             fault(otherwise);
         }
     }
 
     /** Records a fault unless a condition holds. */
     void require(boolean condition, String otherwise) {
-        compare(condition, condition, otherwise);
+        differs |= !condition;
+        if (!condition) {
+            fault(otherwise);
+        }
     }
 
     boolean isWhole() {

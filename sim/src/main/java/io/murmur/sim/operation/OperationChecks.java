@@ -32,6 +32,9 @@ final class OperationChecks {
     private final Swarm swarm;
     private final List<Violation> violations = new ArrayList<>();
 
+    /** Whether the previous check found too many facts. */
+    private boolean exceeded;
+
     OperationChecks(Swarm swarm) {
         this.swarm = swarm;
     }
@@ -65,7 +68,10 @@ final class OperationChecks {
         }
     }
 
-    /** Checks that no agent holds more facts than its group can have published. */
+    /**
+     * Checks that no agent holds more facts than its group can have published. One check may fail, because a group that
+     * many agents join at once is too large until it has split.
+     */
     @SuppressWarnings("ReferenceEquality") // neighbours share one state
     void checkFacts(int perGroup) {
         int max = GROUPS_OF_FACTS * perGroup;
@@ -77,11 +83,18 @@ final class OperationChecks {
                 int[] facts = new int[1];
                 last.trie().forEach(entry -> facts[0] += entry.isTombstone() || FactNames.of(entry) == null ? 0 : 1);
                 if (facts[0] > max) {
-                    add(BOUNDED, swarm.rounds(), "agent " + index + " has " + facts[0] + " facts; the bound is " + max);
+                    if (exceeded) {
+                        add(
+                                BOUNDED,
+                                swarm.rounds(),
+                                "agent %d has %d facts; the bound is %d".formatted(index, facts[0], max));
+                    }
+                    exceeded = true;
                     return;
                 }
             }
         }
+        exceeded = false;
     }
 
     void add(String invariant, long round, String what) {

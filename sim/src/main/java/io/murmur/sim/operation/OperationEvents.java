@@ -28,7 +28,7 @@ public final class OperationEvents implements EventSink.Factory {
                     || event instanceof CensusEvent.Asked
                     || event instanceof CensusEvent.Closed
                     || (event instanceof Event.MemberChanged changed
-                            && (changed.member().status() == Status.DEAD || changed.before() == Status.DEAD))) {
+                            && (!changed.member().status().live() || changed.before() == Status.DEAD))) {
                 seen.add(new Seen(agent, nowNanos, event));
             }
         }

@@ -163,7 +163,13 @@ public final class Operations {
         for (OperationEvents.Seen each : seen) {
             if (each.event() instanceof Event.MemberChanged changed) {
                 int index = Population.indexOf(changed.member().address());
-                truth.declared(index, changed.member().status() == Status.DEAD);
+                Status status = changed.member().status();
+                if (status == Status.LEFT) {
+                    truth.moved(index);
+                }
+                if (status != Status.LEFT || changed.before() == Status.DEAD) {
+                    truth.declared(index, status == Status.DEAD);
+                }
             }
         }
         for (OperationEvents.Seen each : seen) {

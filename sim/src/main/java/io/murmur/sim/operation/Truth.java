@@ -1,5 +1,6 @@
 package io.murmur.sim.operation;
 
+import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sim.engine.Swarm;
@@ -21,13 +22,15 @@ final class Truth {
     private final BitSet live = new BitSet();
     /** The live agents that a peer has declared dead, and that have not refuted it yet. */
     private final BitSet buried = new BitSet();
+    /** The agents that have not reached a leader since they started. The tree cannot know of them. */
+    private final BitSet unled = new BitSet();
 
     private final @Nullable Agent[] processes;
     /** When each agent last started, or published its first facts. */
     private final int[] upRounds;
 
     private final int[] downRounds;
-    /** When each agent was last wrongly taken for dead. */
+    /** When each agent was last wrongly taken for dead, or left a group. */
     private final int[] doubtedRounds;
 
     /**
@@ -46,6 +49,7 @@ final class Truth {
         var _ = update();
         if (settled) {
             Arrays.fill(upRounds, LONG_AGO);
+            unled.clear();
         }
     }
 
@@ -71,7 +75,15 @@ final class Truth {
                 started.set(index);
                 processes[index] = agent;
             }
-            upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
+            boolean unknown = fresh || (up && unled.get(index));
+            if (unknown) {
+                unled.set(
+                        index,
+                        agent != null
+                                && agent.extension() instanceof Hierarchy tree
+                                && tree.view().reach() < 0);
+            }
+            upRounds[index] = unknown || (up && !live.get(index)) ? round : upRounds[index];
             downRounds[index] = !up && live.get(index) ? round : downRounds[index];
             live.set(index, up);
         }
@@ -83,6 +95,13 @@ final class Truth {
     void declared(int index, boolean dead) {
         if (index >= 0 && live.get(index)) {
             buried.set(index, dead);
+            doubtedRounds[index] = (int) swarm.rounds();
+        }
+    }
+
+    /** Records that an agent has left a group. It may be in no roster until it has joined another. */
+    void moved(int index) {
+        if (index >= 0 && live.get(index)) {
             doubtedRounds[index] = (int) swarm.rounds();
         }
     }

@@ -25,7 +25,7 @@ final class ExpiryChecker {
     private static final String KEPT = "an end deletes no later write";
     /** An agent may receive a key shortly before its expiry record. */
     private static final int ROUNDS_MAX = 3;
-    /** An agent that is slow, suspended or has a skewed clock may be late by the maximum clock drift. */
+    /** An agent that is slow, has just resumed or has a skewed clock may be late by the maximum clock drift. */
     private static final int SKEWED_ROUNDS_MAX = 60;
 
     private final Swarm swarm;
@@ -78,7 +78,10 @@ final class ExpiryChecker {
             Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
             boolean holds = agent != null && ending.entry.equals(agent.state().get(ending.entry.key()));
             held |= holds;
-            boolean shows = holds && agent != null && !agent.expiries().isExpired(ending.entry);
+            boolean shows = holds
+                    && agent != null
+                    && !swarm.paused(index)
+                    && !agent.expiries().isExpired(ending.entry);
             ending.shownFor.set(index, shows ? ending.shownFor.get(index) + 1 : 0);
             if (ending.shownFor.get(index) > roundsMax && shown == null) {
                 shown = new Violation(

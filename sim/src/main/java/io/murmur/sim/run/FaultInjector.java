@@ -274,7 +274,7 @@ final class FaultInjector {
         int joining = join.joining(running(), joined, scenario.places());
         for (int i = 0; i < joining; i++) {
             List<Integer> seeds = join.first() ? first() : choice.members(mix(randomBits, i), SEEDS, joined);
-            seedRefresher.start(joined + i, seeds, false);
+            seedRefresher.start(joined + i, seeds.isEmpty() ? first() : seeds, false);
         }
         joined += joining;
         return joining;

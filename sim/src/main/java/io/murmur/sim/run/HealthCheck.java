@@ -31,6 +31,9 @@ final class HealthCheck {
     private static final int WINDOW_ROUNDS = 50;
     private static final int FANOUT = 3;
 
+    /** Even in a new swarm, a write now and then misses an agent, which then needs a repair. */
+    private static final int PROBES_MAX = 2;
+
     /** A new swarm sends up to 5 with default groups, and 9 with the smallest, in which many agents lead. */
     private static final int IDLE_DATAGRAMS_PER_SECOND = 12;
 
@@ -44,6 +47,7 @@ final class HealthCheck {
     private long windowRound;
     private @Nullable SwarmCounters window;
     private long probeRound;
+    private int probes;
     private @Nullable Entry probe;
     private boolean healthy;
     private boolean over;
@@ -117,9 +121,13 @@ final class HealthCheck {
             trouble = String.format(Locale.ROOT, "idle agents send %.1f datagrams a second", rate);
             return;
         }
+        writeProbe();
+    }
+
+    private void writeProbe() {
         SeededChoice choice = new SeededChoice(swarm, PURPOSE);
         int writer = choice.member(choice.randomBits(swarm.rounds(), 0));
-        Outcome outcome = writer < 0 ? null : swarm.put(writer, "health".getBytes(UTF_8), new byte[0]);
+        Outcome outcome = writer < 0 ? null : swarm.put(writer, ("health" + probes++).getBytes(UTF_8), new byte[0]);
         probe = outcome instanceof Outcome.Written(Entry entry) ? entry : null;
         probeRound = swarm.rounds();
         trouble = "a write is " + (probe == null ? "rejected" : "slow");
@@ -130,6 +138,10 @@ final class HealthCheck {
         int roundsMax = scenario.hopRounds()
                 * Theory.roundsMax(swarm.capacity(), FANOUT, scenario.network().lossMax());
         over = healthy || swarm.rounds() - probeRound >= roundsMax;
+        if (over && !healthy && probes < PROBES_MAX) {
+            over = false;
+            writeProbe();
+        }
     }
 
     private IntStream judged() {

@@ -30,6 +30,9 @@ public final class Shrinker {
             KeyGroup.KIND,
             FaultKeys.REGION.name()); // without it, the fault would affect all regions
 
+    /** Keys whose defaults make a fault endless, or an expectation premature. That would be another failure. */
+    private static final Set<String> KEPT_KEYS = Set.of("to", "at", "tombstoneMillis");
+
     private static final int AGENTS_MIN = 2;
 
     private final Predicate<Scenario> fails;
@@ -150,7 +153,7 @@ public final class Shrinker {
     private boolean fewerKeys(JsonNode node, List<String> path) {
         boolean shrunk = false;
         for (String name : names(node)) {
-            if (FIXED_KEYS.contains(name)) {
+            if (FIXED_KEYS.contains(name) || KEPT_KEYS.contains(name)) {
                 continue;
             }
             List<String> inner = append(path, name);
@@ -170,12 +173,13 @@ public final class Shrinker {
         return shrunk;
     }
 
-    /** Halves integers, except under {@code settings} and {@code expectations}. */
+    /** Halves integers, except under {@code settings}, {@code operations} and {@code expectations}. */
     private boolean lowerNumbers(JsonNode node, List<String> path) {
         boolean shrunk = false;
         for (String name : names(node)) {
-            boolean fixed =
-                    name.equals(ExpectationKeys.EXPECTATIONS.name()) || name.equals(ScenarioKeys.SETTINGS.name());
+            boolean fixed = name.equals(ExpectationKeys.EXPECTATIONS.name())
+                    || name.equals(ScenarioKeys.SETTINGS.name())
+                    || name.equals("operations");
             if (FIXED_KEYS.contains(name) || fixed) {
                 continue;
             }

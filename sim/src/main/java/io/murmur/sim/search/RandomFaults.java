@@ -50,6 +50,8 @@ final class RandomFaults {
     private int lastCrash = -1;
     private int lastRestart = -1;
     private boolean losesDisks;
+    private boolean stepsAllClocks;
+    private boolean groupsReturnLate;
 
     /**
      * What the faults apply to.
@@ -98,6 +100,7 @@ final class RandomFaults {
             }
             case "clock" -> {
                 boolean together = draws.chance(0.25);
+                stepsAllClocks |= together;
                 during(kind, from, to, "share", together ? 1 : Math.min(share, 0.33))
                         .putAll(keys("seconds", draws.oneOf(3, 20, 300, 3_600, 86_400), "together", together));
             }
@@ -122,8 +125,8 @@ final class RandomFaults {
             }
             return;
         }
-        // many whole groups that return late take minutes to follow the others
-        int back = crash.containsKey("count") ? returnAfter(to) : to;
+        int back = returnAfter(to);
+        groupsReturnLate |= back > to && shape.tree;
         if (draws.chance(0.25)) { // one agent returns before the others
             restart(back).put("count", 1);
             back += draws.oneOf(5, 50);
@@ -147,8 +150,13 @@ final class RandomFaults {
 
     private Map<String, Object> restart(int round) {
         boolean kept = draws.chance(0.8);
-        losesDisks |= !kept;
-        return at("restart", round, "kept", kept);
+        Map<String, Object> restart = at("restart", round, "kept", kept);
+        restart.put("moved", draws.chance(0.2));
+        if (kept && draws.chance(0.15)) {
+            restart.put("backupAge", Math.min(round - 1, draws.oneOf(20, 100, 400)));
+        }
+        losesDisks |= !kept || restart.containsKey("backupAge");
+        return restart;
     }
 
     private void inRegionOr(Map<String, Object> fault, String key, Object value) {
@@ -185,6 +193,18 @@ final class RandomFaults {
 
     boolean has(String kind) {
         return kinds.contains(kind);
+    }
+
+    /**
+     * Returns whether recovery may take minutes. Groups that are all behind give up following a watermark only after
+     * seven polls. Each member that a liar invents takes a probe interval, and each group a minute.
+     */
+    boolean recoversSlowly() {
+        return groupsReturnLate || has("lie");
+    }
+
+    boolean stepsAllClocks() {
+        return stepsAllClocks;
     }
 
     /** Returns whether no agent can take a write with it. */

@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 public final class RandomScenario {
     private static final int TAIL_ROUNDS = 600;
 
+    private static final int LONG_TAIL_ROUNDS = 1_500;
+
     /** The rounds after the tail, for the last answers and writes. */
     private static final int END_ROUNDS = 150;
 
@@ -26,9 +28,12 @@ public final class RandomScenario {
     private final Map<String, Object> root;
     private final Map<String, Object> settings = keys();
     private final Map<String, Object> workload = keys();
-    private final Map<String, Object> expectations = keys("heldByAllLive", false, "healthyWithinRounds", TAIL_ROUNDS);
+    private final Map<String, Object> expectations = keys("heldByAllLive", false);
     private final int agents;
     private final boolean tree;
+
+    /** Whether tombstones put the agents under pressure. Other entries would fill them. */
+    private boolean crowded;
 
     private RandomScenario(long seed, Space space) {
         draws = new Draws(seed);
@@ -69,9 +74,11 @@ public final class RandomScenario {
         }
         int first = start + draws.below(span) - 5;
         int calm = Math.max(faults.end(), workload(first, faults));
-        root.put("roundsMax", calm + TAIL_ROUNDS + END_ROUNDS);
+        int tail = faults.recoversSlowly() ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
+        expectations.put("healthyWithinRounds", tail);
+        root.put("roundsMax", calm + tail + END_ROUNDS);
         if (tree) {
-            root.put("operations", operations(faults, start, first, calm));
+            root.put("operations", operations(faults, start, first, calm, calm + tail));
         }
         return root;
     }
@@ -113,20 +120,26 @@ public final class RandomScenario {
 
     /** Returns the last round with writes. */
     private int workload(int first, RandomFaults faults) {
+        boolean collects = settings.containsKey("tombstoneMillis");
+        crowded = collects && !settings.containsKey("entriesMax") && !faults.has("lie") && draws.chance(0.15);
+        if (crowded) {
+            settings.put("entriesMax", 120);
+            workload.putAll(keys("from", first, "to", first + 150, "perRound", 1, "keys", 100, "deletes", 0.6));
+            return first + 150;
+        }
         boolean large = draws.chance(0.15);
         int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100) : draws.oneOf(5, 20));
         workload.putAll(keys("from", first, "to", last, "perRound", 1));
         if (large) {
-            workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000));
+            workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000, 40_000));
         }
-        boolean collects = settings.containsKey("tombstoneMillis");
         boolean overwrites = draws.chance(collects ? 0.7 : 0.3);
         if (overwrites) {
             workload.putAll(keys("keys", draws.oneOf(3, 20), "deletes", collects || draws.chance(0.5) ? 0.3 : 0));
         }
         // a write from just before an absence that the swarm does not wait for may undo a deletion
         boolean awaited = !settings.containsKey("forgetMillis") && !faults.has("leave") && !faults.has("rolling");
-        if (collects && overwrites && awaited && faults.allReturn() && !faults.has("lie")) {
+        if (collects && overwrites && awaited && faults.allReturn() && !faults.has("lie") && !faults.has("clock")) {
             expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50));
         }
         boolean expires = draws.chance(0.15);
@@ -142,18 +155,17 @@ public final class RandomScenario {
         return last;
     }
 
-    private List<Map<String, Object>> operations(RandomFaults faults, int start, int first, int calm) {
+    private List<Map<String, Object>> operations(RandomFaults faults, int start, int first, int calm, int end) {
         List<Map<String, Object>> operations = new ArrayList<>();
         List<Map<String, Object>> questions = new ArrayList<>(List.of(keys("kind", "members")));
-        int end = calm + TAIL_ROUNDS;
-        if (draws.chance(0.5)) {
+        if (!crowded && draws.chance(0.5)) {
             root.put("facts", keys("tags", 1, "tagValues", 3, "services", 4, "readings", 1));
             questions.add(draws.oneOf(
                     List.of(keys("kind", "members", "where", "tag0=1"), keys("kind", "choose", "count", 3))));
             // a count needs a write, which needs a running agent
             questions.add(keys("kind", !faults.has("crash") && draws.chance(0.7) ? "count" : "aggregate"));
             questions.add(keys("kind", "lookup", "service", "service1"));
-            if (draws.chance(0.5) && !faults.has("lie")) {
+            if (draws.chance(0.5) && !faults.has("lie") && !faults.stepsAllClocks()) {
                 operations.add(keys("kind", "lookup", "at", start - 2, "service", "service0", "watch", true));
                 operations.add(keys("kind", "register", "at", end, "service", "service0"));
             }
@@ -161,7 +173,8 @@ public final class RandomScenario {
         Map<String, Object> last =
                 faults.allReturn() ? keys("at", end, "expect", keys("exact", true)) : keys("at", end);
         for (Map<String, Object> question : questions) {
-            if (!faults.has("lie")) { // a liar may falsify its part of an answer
+            // a liar may falsify its part of an answer, and facts are withdrawn while their versions are repaired
+            if (!faults.has("lie") && !faults.stepsAllClocks()) {
                 List<Integer> rounds = IntStream.generate(() -> first + 1 + draws.below(calm + 100 - first))
                         .limit(4)
                         .distinct()

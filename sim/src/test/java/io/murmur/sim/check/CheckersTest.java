@@ -241,17 +241,17 @@ class CheckersTest {
     void aCrashMustBeDetectedInTime() {
         swarm.running[2] = false;
         swarm.calm = 20;
-        assertEquals(List.of(), check(new FailureDetectionChecker(20, 1_000)));
+        assertEquals(List.of(), check(new FailureDetectionChecker(20, 1_000, 0)));
         swarm.calm = 21;
-        assertFalse(check(new FailureDetectionChecker(20, 1_000)).isEmpty());
+        assertFalse(check(new FailureDetectionChecker(20, 1_000, 0)).isEmpty());
         swarm.rosters[0] = FakeSwarm.roster(Status.DEAD);
         swarm.rosters[1] = FakeSwarm.roster(Status.DEAD);
-        assertEquals(List.of(), check(new FailureDetectionChecker(20, 1_000)));
+        assertEquals(List.of(), check(new FailureDetectionChecker(20, 1_000, 0)));
     }
 
     @Test
     void aLiveAgentMustNotStayMarkedDead() {
-        Checker checker = new FailureDetectionChecker(1_000, 30);
+        Checker checker = new FailureDetectionChecker(1_000, 30, 0);
         swarm.rosters[0] = FakeSwarm.roster(Status.DEAD);
         swarm.calm = 1_000;
         assertEquals(List.of(), check(checker), "just marked dead");
@@ -266,7 +266,7 @@ class CheckersTest {
 
     @Test
     void eachRefutationRestartsTheBound() {
-        Checker checker = new FailureDetectionChecker(1_000, 30);
+        Checker checker = new FailureDetectionChecker(1_000, 30, 0);
         swarm.calm = 1_000;
         Roster alive = swarm.rosters[0];
         for (int i = 0; i < 5; i++) {
