@@ -90,6 +90,11 @@ public final class Agent {
         this.initialHome = home;
     }
 
+    /** Returns the Unix time that the agent uses, as of its last input. It is its peers' if its own clock is wrong. */
+    public long nowMillis() {
+        return local.nowMillis();
+    }
+
     AgentContext local() {
         return local;
     }

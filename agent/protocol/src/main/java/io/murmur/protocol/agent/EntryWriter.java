@@ -20,6 +20,7 @@ import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
+import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import java.util.LinkedHashMap;
@@ -239,7 +240,10 @@ final class EntryWriter {
         }
         gossip.checkWatermark();
         long aheadNanos = Math.max(setBackNanos, skew.skewNanos());
-        VersionRepair repair = new VersionRepair(local, signer, aheadNanos / 1_000_000);
+        // peers that shared the wrong time have corrected these entries already, and may have overwritten them since
+        boolean shared = !local.clock().accepts(Version.of(gossip.sync().sharedMillis(), 0), local.wallNanos());
+        long ageNanos = shared ? gossip.settings().tombstoneNanos() / 2 : 0;
+        VersionRepair repair = new VersionRepair(local, signer, aheadNanos / 1_000_000, ageNanos / 1_000_000);
         Map<Hash, Lifetime> lifetimes =
                 expiries().size() == 0 ? new LinkedHashMap<>() : batchWriter().lifetimesAhead();
         ExpiryIndex expiries = expiries();

@@ -28,15 +28,15 @@ final class VersionRepair {
     private final List<Entry> dropped = new ArrayList<>();
 
     /**
-     * @param aheadMillis how far ahead the clock was, or 0 if unknown, as after a restart; the highest version is then
-     *     mapped to the current time
+     * @param aheadMillis how far ahead the clock was, or 0 if unknown, as after a restart
+     * @param ageMillis if that is unknown, the age that the highest version is given
      */
-    VersionRepair(AgentContext local, Signer signer, long aheadMillis) {
+    VersionRepair(AgentContext local, Signer signer, long aheadMillis, long ageMillis) {
         this.local = local;
         this.signer = signer;
         this.nowMillis = local.nowMillis();
         this.aheadMillis =
-                aheadMillis > 0 ? aheadMillis : Version.millis(local.clock().last()) - nowMillis;
+                aheadMillis > 0 ? aheadMillis : Version.millis(local.clock().last()) - nowMillis + ageMillis;
     }
 
     /**

@@ -75,7 +75,7 @@ public final class Gossip {
         return local;
     }
 
-    GossipSettings settings() {
+    public GossipSettings settings() {
         return settings;
     }
 
@@ -508,6 +508,7 @@ public final class Gossip {
         boolean sameGroup = reply.reach() == Scope.GROUP;
         if (sameGroup) {
             wake();
+            sync.onResponse();
         }
         boolean same = header.rootIs(local.root(reply.reach()));
         compared(same, header, reply.reach());

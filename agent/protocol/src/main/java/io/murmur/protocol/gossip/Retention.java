@@ -145,7 +145,7 @@ final class Retention implements KeyExpirer.Completeness {
         }
     }
 
-    private boolean isAbsenceKnown() {
+    boolean isAbsenceKnown() {
         return local.roster().dead() > 0 || !gossip.extension().allGroupsReachable();
     }
 
@@ -168,10 +168,15 @@ final class Retention implements KeyExpirer.Completeness {
         return mayStopWaitingAfter(nanos()) ? (underPressure ? waitedMillis() : forgottenMillis()) - millis() : 0;
     }
 
-    /** An agent that is full or alone matches no peer, so its own pressure suffices. */
+    /**
+     * An agent that is full or alone matches no peer, so its own pressure suffices. One that returns to a swarm under
+     * pressure must follow that swarm's watermark instead, or it would keep what was deleted.
+     */
     private boolean mayStopWaitingAfter(long runningNanos) {
         return isRunningFor(runningNanos)
-                && ((gossip.sync().isInSync() && !gossip.sync().isReturning()) || Pressure.isHigh(local.state()));
+                && ((gossip.sync().isInSync() && !gossip.sync().isReturning())
+                        || (Pressure.isHigh(local.state())
+                                && !gossip.watermarks().isBehind()));
     }
 
     /** Returns the time before which no remembered absence began. */

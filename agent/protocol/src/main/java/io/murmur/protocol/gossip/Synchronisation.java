@@ -29,7 +29,7 @@ public final class Synchronisation {
     /** How long agents that all start together look for an established peer, before they report to be synchronised. */
     private static final long COLD_START_NANOS = SECOND;
 
-    /** An agent that receives no missing entry for this long stops waiting for a match. */
+    /** An agent that receives no missing entry for this long stops waiting for a match, unless it is new and cut off. */
     private static final long STALL_NANOS = 30 * SECOND;
 
     /** How long returning agents that match only each other wait, before they start a new period. */
@@ -62,6 +62,7 @@ public final class Synchronisation {
         long matchedNanos = NEVER;
         long requestedNanos = NEVER;
         long requested;
+        long respondedNanos = NEVER;
         boolean hadPeers;
 
         Returning(State held) {
@@ -155,6 +156,13 @@ public final class Synchronisation {
         }
     }
 
+    /** Handles a group member's response to a digest that it does not match. */
+    void onResponse() {
+        if (returning != null) {
+            returning.respondedNanos = local.nowNanos();
+        }
+    }
+
     /** Handles the response of a group member whose root differs, although its watermark is the same. */
     void onDiffers(long peer, long roundTripNanos) {
         long now = local.nowNanos();
@@ -244,6 +252,13 @@ public final class Synchronisation {
         synchronised = true;
     }
 
+    /** Returns whether the agent has at most a part of the state, and no peer responds that could supply the rest. */
+    private boolean isCutOff(Returning state) {
+        return earlier.periods().isEmpty()
+                && local.nowNanos() - state.respondedNanos >= STALL_NANOS / 2
+                && (local.peers() > 0 || gossip.retention().isAbsenceKnown());
+    }
+
     /** Ends the waits of an agent that has found no established peer. Called after most inputs. */
     void check() {
         Returning state = returning;
@@ -253,6 +268,9 @@ public final class Synchronisation {
         long now = local.nowNanos();
         if (!state.hadPeers && local.peers() > 0) {
             state.hadPeers = true;
+            missingNanos = now;
+        }
+        if (!synchronised && isCutOff(state)) {
             missingNanos = now;
         }
         boolean matched = state.matchedNanos != NEVER && isInSync();

@@ -81,6 +81,12 @@ final class WatermarkFollower {
         local.schedule(intervals * gossip.settings().intervalNanos(), Timer.token(Timer.WATERMARK, 0));
     }
 
+    /** Returns whether a peer has shown a higher watermark that the first two polls have yet to judge. */
+    boolean isBehind() {
+        long own = local.state().watermark();
+        return hint > own && (failedAt != own || failures < 2);
+    }
+
     /** Returns the running poll, or null. */
     @Nullable
     WatermarkPoll poll() {

@@ -105,6 +105,11 @@ final class Watermarks {
         return entry.version() <= higher && theirs < higher;
     }
 
+    /** Returns whether a peer has shown a higher watermark that may yet be confirmed. */
+    boolean isBehind() {
+        return follower != null && follower.isBehind();
+    }
+
     /** Returns whether a quorum has confirmed a higher watermark, which the agent has yet to adopt. */
     boolean isFollowing() {
         return confirmed() != Version.NEVER;

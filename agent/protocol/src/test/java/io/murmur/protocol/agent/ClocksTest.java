@@ -113,6 +113,29 @@ class ClocksTest {
     }
 
     @Test
+    void anAgentThatMissedTheCorrectionOfAllClocksUndoesNoLaterWrite() {
+        int absent = joinAndSetAllClocksAhead();
+        swarm.put(absent, "color", "green");
+        swarm.put(absent, "gone", "soon");
+        swarm.put(absent, "kept", "yes");
+        swarm.run(5 * SECOND);
+        swarm.crash(absent);
+        setAllClocks(swarm.size(), 0);
+        swarm.run(LONG);
+        swarm.put(0, "color", "blue");
+        swarm.delete(0, "gone");
+        swarm.run(10 * SECOND);
+
+        swarm.reboot(absent, true, 0);
+        swarm.run(LONG);
+
+        assertEverywhere("color", "blue");
+        assertEverywhere("kept", "yes");
+        assertTrue(Objects.requireNonNull(swarm.agent(0).state().get(Scope.SWARM, Swarm.bytes("gone"), new Hasher()))
+                .isTombstone());
+    }
+
+    @Test
     void aLiveOwnerKeepsItsEntriesWhenAllClocksAreSetBack() {
         int owner = joinAndSetAllClocksAhead();
         swarm.put(owner, "kept", "yes");

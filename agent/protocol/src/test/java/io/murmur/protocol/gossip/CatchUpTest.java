@@ -3,6 +3,7 @@ package io.murmur.protocol.gossip;
 import static io.murmur.protocol.testing.Swarm.MILLI;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
@@ -76,6 +77,19 @@ class CatchUpTest {
     void repairsFindWhatWasLost(double loss) {
         swarm.network().loss(loss);
         assertCatchesUp(join(3, Version.NEVER), 20 * SECOND);
+    }
+
+    @Test
+    void anAgentThatIsCutOffWithAPartIsNotSynchronised() {
+        swarm.network().latency(10 * MILLI, 10 * MILLI);
+        int agent = join(2, Version.NEVER);
+        runUntilCopying(agent);
+        swarm.network().only((from, to) -> from != agent && to != agent);
+
+        assertFalse(swarm.until(() -> swarm.agent(agent).sync().isSynchronised(), 120 * SECOND));
+
+        swarm.network().heal();
+        assertCatchesUp(agent, 30 * SECOND);
     }
 
     @ParameterizedTest

@@ -4,16 +4,21 @@ import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that tombstones stay bounded although somebody is always dead. */
 class RetentionTest {
@@ -70,6 +75,29 @@ class RetentionTest {
                 .findAny()
                 .isPresent());
         assertTrue(swarm.agrees());
+    }
+
+    /** The tombstones that it receives put it under pressure too. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 204, 208, 212})
+    void anAgentThatWasCutOffUnderPressureResurrectsNothing(int deletions) {
+        Settings settings = TestSettings.withRetention(Settings.lan(), 32 * SECOND);
+        Swarm swarm = Swarm.of(3, limited(settings, 200, Long.MAX_VALUE), 56);
+        swarm.put(0, "gone", "x");
+        swarm.run(60 * SECOND);
+        swarm.network().only((from, to) -> from != 2 && to != 2);
+        swarm.delete(0, "gone");
+        swarm.delete(2, "own");
+        for (int i = 0; i < deletions; i++) {
+            swarm.delete(0, "task/" + i);
+            swarm.run(SECOND / 2);
+        }
+
+        swarm.network().heal();
+        swarm.run(60 * SECOND);
+
+        assertTrue(swarm.agrees());
+        assertNull(swarm.agent(0).state().get(Scope.SWARM, Swarm.bytes("gone"), new Hasher()));
     }
 
     @Test
