@@ -36,7 +36,10 @@ public final class HealthDocuments {
             String status,
             List<TroubleDocument> troubles,
             @Nullable Boolean provenSenders,
-            @Nullable String progress) {}
+            @Nullable String progress) {
+        /** How {@code progress} begins once the agent has found its swarm. */
+        public static final String SYNCHRONISING = "synchronising with its peers";
+    }
 
     /**
      * A health problem of the agent.

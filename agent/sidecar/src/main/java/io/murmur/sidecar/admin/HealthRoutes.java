@@ -77,7 +77,7 @@ public final class HealthRoutes {
         if (view.lifecycle() == Lifecycle.JOINING) {
             return "waiting for a seed to respond";
         }
-        String held = "synchronising with its peers: " + view.state().size() + " entries so far";
+        String held = HealthDocument.SYNCHRONISING + ": " + view.state().size() + " entries so far";
         if (!node.troubles().reason(Trouble.MEMORY).isEmpty()) {
             return held + ", and no capacity for the others";
         }

@@ -34,10 +34,12 @@ public final class MemoryTrouble implements Observer {
         boolean full = rejected;
         rejected = false;
         if (full || isFilled(view, 15)) {
+            int entriesMax = heap.entries().entriesMax();
+            boolean counted = view.state().size() > entriesMax * 15L / 16;
             troubles.raise(
                     Trouble.MEMORY,
                     "the agent is full: it rejects writes and may miss those of others; delete entries or raise its limits: "
-                            + heap);
+                            + (counted ? "limits.entries is " + entriesMax : heap));
         } else if (!isFilled(view, 14)) {
             troubles.clear(Trouble.MEMORY, "the agent is no longer full");
         }

@@ -114,8 +114,10 @@ public final class DoctorCommand extends ApiCommand {
             case "ready" -> "";
             case "new", "joining" ->
                 "joining: " + agent.name()
-                        + " has not found its swarm yet. Other agents must be able to reach it over UDP at "
-                        + agent.address() + " (agent.advertise)";
+                        + (health.progress() != null && health.progress().startsWith(HealthDocument.SYNCHRONISING)
+                                ? " is " + health.progress()
+                                : " has not found its swarm yet. Other agents must be able to reach it over UDP at "
+                                        + agent.address() + " (agent.advertise)");
             case "silent" ->
                 "silent: another agent has the identity of " + agent.name() + ", so it has stopped sending";
             default -> health.lifecycle() + ": " + agent.name() + " is no longer a member; restart it";
