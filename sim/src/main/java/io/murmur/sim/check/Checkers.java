@@ -18,7 +18,7 @@ public final class Checkers {
         this.cheap = List.copyOf(cheap);
         GossipSettings gossip = bounds.settings().gossip();
         all = List.of(
-                new MonotonicVersionChecker(gossip.intervalNanos(), gossip.driftNanosMax()),
+                new MonotonicVersionChecker(gossip),
                 new DurabilityChecker(gossip),
                 new IntegrityChecker(),
                 new StateEqualityChecker(),

@@ -5,8 +5,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
-import io.murmur.protocol.state.Version;
-import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,9 +70,8 @@ public final class DurabilityChecker implements Checker {
         }
         for (Vanished each : vanished) { // after the scan: the deleting agent may have a higher index
             Entry deletion = deletions.get(each.entry.key());
-            long latestNanos = Swarm.EPOCH_NANOS + view.round() * settings.intervalNanos() + settings.driftNanosMax();
-            boolean ahead = Version.millis(each.entry.version()) > latestNanos / 1_000_000; // its owner rewrites it
-            if (!ahead && (deletion == null || !deletion.supersedes(each.entry))) {
+            if (!view.isAhead(each.agent, each.entry, settings)
+                    && (deletion == null || !deletion.supersedes(each.entry))) {
                 findings.add(view.round(), "agent " + each.agent + " dropped " + each.entry + ", which nobody deleted");
             }
         }

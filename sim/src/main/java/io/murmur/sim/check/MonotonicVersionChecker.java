@@ -1,11 +1,11 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
-import io.murmur.sim.engine.Swarm;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <li>it is a tombstone below a watermark that the agent has raised,
  * <li>it has scope group, and so stays behind when the agent or its owner changes groups,
  * <li>the agent with the highest watermark has collected it, or
- * <li>a skewed clock gave it a version that no other agent accepts, or its owner has corrected the version.
+ * <li>a skewed clock gave it a version that the agent or its peers do not accept, or its owner has corrected the version.
  * </ul>
  */
 public final class MonotonicVersionChecker implements Checker {
@@ -29,22 +29,13 @@ public final class MonotonicVersionChecker implements Checker {
 
     private final ViolationLog findings = new ViolationLog("versions never go back");
     private final Set<Transition> known = new HashSet<>();
-    private final long intervalNanos;
-    private final long driftNanos;
+    private final GossipSettings settings;
     private @Nullable Object[] processes = new Object[0];
     private @Nullable State[] states = new State[0];
     private long[] groups = new long[0];
 
-    /**
-     * Creates the checker.
-     *
-     * @param intervalNanos the length of a round
-     * @param driftNanos how far a version may be in the future. An agent with a skewed clock retracts versions beyond
-     *     that, since no other agent accepts them.
-     */
-    public MonotonicVersionChecker(long intervalNanos, long driftNanos) {
-        this.intervalNanos = intervalNanos;
-        this.driftNanos = driftNanos;
+    public MonotonicVersionChecker(GossipSettings settings) {
+        this.settings = settings;
     }
 
     /** A transition that passed the check. Agents in the same state make the same transitions. */
@@ -69,7 +60,7 @@ public final class MonotonicVersionChecker implements Checker {
             Object life = view.process(agent);
             boolean moved = groups[agent] != view.group(agent);
             if (before != null && now != null && Objects.equals(life, processes[agent]) && !before.equals(now)) {
-                compare(view.round(), agent, moved, before, now, mostCollected);
+                compare(view, agent, moved, before, now, mostCollected);
             }
             groups[agent] = view.group(agent);
             states[agent] = now;
@@ -89,7 +80,8 @@ public final class MonotonicVersionChecker implements Checker {
         return mostCollected;
     }
 
-    private void compare(long round, int agent, boolean moved, State before, State now, @Nullable State mostCollected) {
+    private void compare(
+            ObservedSwarm view, int agent, boolean moved, State before, State now, @Nullable State mostCollected) {
         Transition transition = new Transition(before.root(), now.root());
         if (known.contains(transition)) {
             return;
@@ -102,30 +94,26 @@ public final class MonotonicVersionChecker implements Checker {
             boolean collected = own || collected(mostCollected, entry);
             boolean regrouped = (held == null || moved) && entry.scope() == Scope.GROUP;
             boolean corrected = held != null
-                    && Version.millis(entry.version()) - Version.millis(held.version()) > driftNanos / NANOS_PER_MILLI
+                    && Version.millis(entry.version()) - Version.millis(held.version())
+                            > settings.driftNanosMax() / NANOS_PER_MILLI
                     && held.owner() == entry.owner()
                     && Arrays.equals(held.value(), entry.value());
             if (!collected
                     && !regrouped
                     && !corrected
-                    && !ahead(round, entry)
+                    && !view.isAhead(agent, entry, settings)
                     && (held == null || !held.supersedes(entry))) {
                 valid[0] = false;
-                findings.add(round, "agent " + agent + " held " + entry + " and now holds " + held);
+                findings.add(view.round(), "agent " + agent + " held " + entry + " and now holds " + held);
             }
         });
         if (now.watermark() < before.watermark() && now.watermark() != Version.NEVER) { // it may be reset
             valid[0] = false;
-            findings.add(round, "agent " + agent + " lowered its watermark");
+            findings.add(view.round(), "agent " + agent + " lowered its watermark");
         }
         if (valid[0] && known.size() < TRANSITIONS_MAX) {
             known.add(transition);
         }
-    }
-
-    private boolean ahead(long round, Entry entry) {
-        long nowNanos = Swarm.EPOCH_NANOS + (round - 1) * intervalNanos;
-        return Version.millis(entry.version()) > (nowNanos + driftNanos) / NANOS_PER_MILLI;
     }
 
     private static boolean collected(@Nullable State mostCollected, Entry entry) {

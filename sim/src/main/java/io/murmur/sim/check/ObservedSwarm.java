@@ -1,9 +1,12 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.sim.engine.Swarm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,21 @@ public interface ObservedSwarm {
 
     /** Returns how many bytes an agent has sent so far, modulo 2^32. */
     int bytesSent(int agent);
+
+    /** Returns the Unix time that an agent uses, or {@link Long#MAX_VALUE} if that is unknown. */
+    default long nowMillis(int agent) {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns whether a version is too far ahead of true time or of an agent's time. The agent then withdraws its entry
+     * until the owner has corrected it.
+     */
+    default boolean isAhead(int agent, Entry entry, GossipSettings settings) {
+        long trueMillis = (Swarm.EPOCH_NANOS + (round() - 1) * settings.intervalNanos()) / 1_000_000;
+        return Version.millis(entry.version()) - settings.driftNanosMax() / 1_000_000
+                > Math.min(trueMillis, nowMillis(agent) - settings.intervalNanos() / 1_000_000);
+    }
 
     /** Returns an agent's level-0 group, or 0 in a flat swarm. */
     default long group(int agent) {

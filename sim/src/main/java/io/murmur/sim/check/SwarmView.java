@@ -123,6 +123,12 @@ public sealed class SwarmView implements ObservedSwarm {
     }
 
     @Override
+    public long nowMillis(int agent) {
+        Agent seen = swarm.agent(agent);
+        return seen == null ? Long.MAX_VALUE : seen.nowMillis();
+    }
+
+    @Override
     public long group(int agent) {
         Agent seen = swarm.agent(agent);
         return seen != null && seen.extension() instanceof Hierarchy hierarchy ? hierarchy.persistedGroup() : 0;

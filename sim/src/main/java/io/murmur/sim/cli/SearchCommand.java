@@ -139,6 +139,9 @@ final class SearchCommand implements Callable<Integer> {
             return 0;
         }
         long count = runs != null ? runs : seconds == null ? 100 : Integer.MAX_VALUE;
+        require(
+                LongStream.range(0, count).anyMatch(mine::has),
+                "--part " + part + " has none of the " + count + " runs");
         new Search(LongStream.range(0, count).filter(mine::has).map(i -> seed + i), after(startNanos, seconds))
                 .run(threads, each -> draw(each, space), this::report);
         out.println(summary());

@@ -3,9 +3,15 @@ package io.murmur.sim.operation;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +28,9 @@ final class Truth {
     private final BitSet live = new BitSet();
     /** The live agents that a peer has declared dead, and that have not refuted it yet. */
     private final BitSet buried = new BitSet();
-    /** The agents that have not reached a leader since they started. The tree cannot know of them. */
-    private final BitSet unled = new BitSet();
+
+    /** Whether any live agent has been declared dead, as in every partition. */
+    private boolean divided;
 
     private final @Nullable Agent[] processes;
     /** When each agent last started, or published its first facts. */
@@ -49,7 +56,6 @@ final class Truth {
         var _ = update();
         if (settled) {
             Arrays.fill(upRounds, LONG_AGO);
-            unled.clear();
         }
     }
 
@@ -75,25 +81,54 @@ final class Truth {
                 started.set(index);
                 processes[index] = agent;
             }
-            boolean unknown = fresh || (up && unled.get(index));
-            if (unknown) {
-                unled.set(
-                        index,
-                        agent != null
-                                && agent.extension() instanceof Hierarchy tree
-                                && tree.view().reach() < 0);
-            }
-            upRounds[index] = unknown || (up && !live.get(index)) ? round : upRounds[index];
+            upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
             downRounds[index] = !up && live.get(index) ? round : downRounds[index];
             live.set(index, up);
         }
         buried.and(live);
+        if (divided) {
+            doubtUnlisted(round);
+        }
         return started;
+    }
+
+    /**
+     * Records the live agents that a leader lists as dead, or that their own leader does not list. They may have joined
+     * or refuted on the other side of a partition.
+     */
+    private void doubtUnlisted(int round) {
+        Map<Long, Roster> led = new HashMap<>();
+        for (int index = live.nextSetBit(0); index >= 0; index = live.nextSetBit(index + 1)) {
+            Agent agent = swarm.agent(index);
+            if (agent != null
+                    && agent.extension() instanceof Hierarchy tree
+                    && tree.led(swarm.nowNanos()).contains(tree.persistedGroup())) {
+                led.put(tree.persistedGroup(), agent.roster());
+                agent.roster().forEach(member -> {
+                    int listed = Population.indexOf(member.address());
+                    if (member.status() == Status.DEAD && isLive(listed)) {
+                        doubtedRounds[listed] = round;
+                    }
+                });
+            }
+        }
+        live.stream().forEach(index -> {
+            Agent agent = swarm.agent(index);
+            Roster roster = agent != null && agent.extension() instanceof Hierarchy tree
+                    ? led.get(tree.persistedGroup())
+                    : null;
+            Member listed =
+                    roster == null ? null : roster.find(swarm.population().id(index));
+            if (roster != null && (listed == null || !listed.status().live())) {
+                doubtedRounds[index] = round;
+            }
+        });
     }
 
     /** Records that a peer has declared an agent dead, or has taken that back. */
     void declared(int index, boolean dead) {
         if (index >= 0 && live.get(index)) {
+            divided |= dead;
             buried.set(index, dead);
             doubtedRounds[index] = (int) swarm.rounds();
         }

@@ -31,7 +31,7 @@ public final class Shrinker {
             FaultKeys.REGION.name()); // without it, the fault would affect all regions
 
     /** Keys whose defaults make a fault endless, or an expectation premature. That would be another failure. */
-    private static final Set<String> KEPT_KEYS = Set.of("to", "at", "tombstoneMillis");
+    private static final Set<String> KEPT_KEYS = Set.of("to", "at", "tombstoneMillis", "heldByAllLive");
 
     private static final int AGENTS_MIN = 2;
 
@@ -157,11 +157,12 @@ public final class Shrinker {
                 continue;
             }
             List<String> inner = append(path, name);
-            boolean removed = tryChange(changed -> {
-                if (at(changed, path) instanceof ObjectNode parent) {
-                    parent.remove(name);
-                }
-            });
+            boolean removed = KEPT_KEYS.stream().noneMatch(node.path(name)::has)
+                    && tryChange(changed -> {
+                        if (at(changed, path) instanceof ObjectNode parent) {
+                            parent.remove(name);
+                        }
+                    });
             shrunk |= removed;
             if (!removed) {
                 shrunk |= fewerKeys(node.path(name), inner);

@@ -50,6 +50,9 @@ final class RandomFaults {
     private int lastCrash = -1;
     private int lastRestart = -1;
     private boolean losesDisks;
+    /** Whether agents return with neither their disks nor their addresses. */
+    private boolean replaces;
+
     private boolean stepsAllClocks;
     private boolean groupsReturnLate;
 
@@ -151,7 +154,9 @@ final class RandomFaults {
     private Map<String, Object> restart(int round) {
         boolean kept = draws.chance(0.8);
         Map<String, Object> restart = at("restart", round, "kept", kept);
-        restart.put("moved", draws.chance(0.2));
+        boolean moved = draws.chance(0.2);
+        restart.put("moved", moved);
+        replaces |= moved && !kept;
         if (kept && draws.chance(0.15)) {
             restart.put("backupAge", Math.min(round - 1, draws.oneOf(20, 100, 400)));
         }
@@ -214,6 +219,6 @@ final class RandomFaults {
 
     /** Returns whether every crashed agent returns with its disk, so that no group may stay lost. */
     boolean allReturn() {
-        return lastCrash < 0 || (!losesDisks && lastRestart > lastCrash);
+        return !replaces && (lastCrash < 0 || (!losesDisks && lastRestart > lastCrash));
     }
 }

@@ -20,6 +20,9 @@ public final class RandomScenario {
     private static final int END_ROUNDS = 150;
 
     private static final int FORM_ROUNDS = 150;
+    /** In a flat swarm every agent stores the facts of all. */
+    private static final int FLAT_FACTS_AGENTS_MAX = 30;
+
     private static final int GROUP_DEFAULT = 128;
     private static final int RETENTION_MILLIS = 31_000;
     private static final int FORGET_MILLIS = 80_000;
@@ -77,7 +80,8 @@ public final class RandomScenario {
         int tail = faults.recoversSlowly() ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
         expectations.put("healthyWithinRounds", tail);
         root.put("roundsMax", calm + tail + END_ROUNDS);
-        if (tree) {
+        // flat agents renew their facts several times in a retention, so a compressed one is never calm
+        if (tree || (agents <= FLAT_FACTS_AGENTS_MAX && !settings.containsKey("tombstoneMillis"))) {
             root.put("operations", operations(faults, start, first, calm, calm + tail));
         }
         return root;
@@ -163,9 +167,11 @@ public final class RandomScenario {
             questions.add(draws.oneOf(
                     List.of(keys("kind", "members", "where", "tag0=1"), keys("kind", "choose", "count", 3))));
             // a count needs a write, which needs a running agent
-            questions.add(keys("kind", !faults.has("crash") && draws.chance(0.7) ? "count" : "aggregate"));
-            questions.add(keys("kind", "lookup", "service", "service1"));
-            if (draws.chance(0.5) && !faults.has("lie") && !faults.stepsAllClocks()) {
+            questions.add(keys("kind", tree && !faults.has("crash") && draws.chance(0.7) ? "count" : "aggregate"));
+            if (tree) {
+                questions.add(keys("kind", "lookup", "service", "service1"));
+            }
+            if (tree && draws.chance(0.5) && !faults.has("lie") && !faults.stepsAllClocks()) {
                 operations.add(keys("kind", "lookup", "at", start - 2, "service", "service0", "watch", true));
                 operations.add(keys("kind", "register", "at", end, "service", "service0"));
             }
@@ -185,7 +191,7 @@ public final class RandomScenario {
             }
             operations.add(merged(question, last));
         }
-        if (draws.chance(0.25) && !faults.has("join")) {
+        if (tree && draws.chance(0.25) && !faults.has("join")) {
             operations.add(merged(keys("kind", "census", "openMillis", 10_000), last));
         }
         return operations;

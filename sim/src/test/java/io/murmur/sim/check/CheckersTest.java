@@ -43,7 +43,7 @@ class CheckersTest {
 
     /** Rounds of 200 ms and a maximum drift of 10 s. */
     private static Checker versions() {
-        return new MonotonicVersionChecker(200_000_000L, 10_000_000_000L);
+        return new MonotonicVersionChecker(Settings.lan().gossip());
     }
 
     /** No peer accepts a version too far in the future, so an agent with a skewed clock corrects it. */
