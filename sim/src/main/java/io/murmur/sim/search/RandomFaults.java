@@ -50,9 +50,7 @@ final class RandomFaults {
     private int lastCrash = -1;
     private int lastRestart = -1;
     private boolean losesDisks;
-    /** Whether agents return with neither their disks nor their addresses. */
-    private boolean replaces;
-
+    private boolean moves;
     private boolean stepsAllClocks;
     private boolean groupsReturnLate;
 
@@ -156,7 +154,7 @@ final class RandomFaults {
         Map<String, Object> restart = at("restart", round, "kept", kept);
         boolean moved = draws.chance(0.2);
         restart.put("moved", moved);
-        replaces |= moved && !kept;
+        moves |= moved;
         if (kept && draws.chance(0.15)) {
             restart.put("backupAge", Math.min(round - 1, draws.oneOf(20, 100, 400)));
         }
@@ -217,8 +215,8 @@ final class RandomFaults {
         return !has("crash") && !has("leave") && !has("rolling") && !has("lie");
     }
 
-    /** Returns whether every crashed agent returns with its disk, so that no group may stay lost. */
+    /** Returns whether every crashed agent returns with its disk and address, so that no group may stay lost. */
     boolean allReturn() {
-        return !replaces && (lastCrash < 0 || (!losesDisks && lastRestart > lastCrash));
+        return !moves && (lastCrash < 0 || (!losesDisks && lastRestart > lastCrash));
     }
 }
