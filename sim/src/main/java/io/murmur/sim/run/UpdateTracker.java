@@ -4,7 +4,6 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.SpreadLog;
 import io.murmur.sim.engine.Swarm;
@@ -114,8 +113,15 @@ final class UpdateTracker {
          */
         private boolean holdsValue(Entry entry) {
             Entry held = state.get(entry.key());
-            return holds(entry)
-                    || (held != null && entry.kind() == Kind.INLINE && Arrays.equals(held.value(), entry.value()));
+            return holds(entry) || (held != null && held.kind() == entry.kind() && hasSameValue(held, entry));
+        }
+
+        private static boolean hasSameValue(Entry one, Entry other) {
+            return switch (one.kind()) {
+                case INLINE -> Arrays.equals(one.value(), other.value());
+                case REFERENCE -> one.reference().equals(other.reference());
+                case TOMBSTONE -> false;
+            };
         }
     }
 

@@ -42,6 +42,8 @@ final class RandomFaults {
     /** Long enough for the others to forget an agent, and to collect the tombstones that it lacks. */
     private static final int ABSENCE_ROUNDS = 650;
 
+    private static final int CUT_ROUNDS = 15;
+
     private final Draws draws;
     private final Shape shape;
     private final List<Map<String, Object>> faults = new ArrayList<>();
@@ -125,6 +127,9 @@ final class RandomFaults {
                 at("forget", to + 100);
             }
             return;
+        }
+        if (crash.containsKey("count") && from > CUT_ROUNDS && draws.chance(0.3)) {
+            during("loss", from - CUT_ROUNDS, from, "share", 1.0); // leaves writes that only their disks have
         }
         int back = returnAfter(to);
         groupsReturnLate |= back > to && shape.tree;
