@@ -350,6 +350,8 @@ final class ElectionContext {
     }
 
     private void setTerm(long inTerm, long candidate) {
+        assert inTerm >= term : "the term fell";
+        assert inTerm > term || vote == HardState.NO_MEMBER || vote == candidate : "a second vote in a term";
         if (inTerm > term) {
             followed.reset();
         }

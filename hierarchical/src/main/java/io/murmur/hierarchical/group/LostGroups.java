@@ -173,6 +173,7 @@ public final class LostGroups {
         versions[records.size()] = ++version;
         records.add(loss);
         changed(loss, 1);
+        assert lostCount <= LOST_MAX && lostCount == stream().count() : "lost groups are miscounted";
     }
 
     private void remove(int index) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,9 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     @SuppressWarnings("ReferenceEquality") // an unchanged tree is already interned
     public void tree(KnownTree next) {
         if (next != tree) {
+            assert IntStream.range(0, next.chain().size())
+                            .allMatch(level -> next.chain().get(level).level() == level)
+                    : "the chain skips a level";
             rememberUnits(next);
             LossResolver.onChange((LocalGroups) this, tree, next);
             tree = interner.intern(next);

@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -16,18 +17,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Invariant 8: a written entry is not lost. Between restarts, an agent may replace an entry with a newer one, but may
- * drop it only if some agent deleted the key. A watermark raised too early is therefore caught at the first agent that
- * drops an entry, even if others still have it. Entries of scope group are exempt, because they stay behind when an
- * agent or their owner changes groups.
+ * drop it only if some agent deleted the key, or if it gets it back, as when the owner rescues it. Entries of scope
+ * group are exempt, because they stay behind when an agent or their owner changes groups.
  *
  * <p>The checker stores only deletions. It compares only states that changed, and each transition once.
  */
 public final class DurabilityChecker implements Checker {
+    private static final String INVARIANT = "only the deleted vanishes";
     private static final int TRANSITIONS_MAX = 100_000;
+    private static final int MISSING_MAX = 10_000;
 
     private final GossipSettings settings;
 
-    private final ViolationLog findings = new ViolationLog("only the deleted vanishes");
+    /** The dropped entries that have not come back yet. */
+    private final List<Vanished> missing = new ArrayList<>();
+
     /** The newest tombstone seen at any agent, by key. */
     private final Map<Hash, Entry> deletions = new HashMap<>();
 
@@ -39,7 +43,7 @@ public final class DurabilityChecker implements Checker {
     private record Transition(@Nullable Hash before, Hash after, boolean sameProcess) {}
 
     /** An entry that an agent dropped without a replacement. */
-    private record Vanished(int agent, Entry entry) {}
+    private record Vanished(long round, int agent, Entry entry) {}
 
     public DurabilityChecker(GossipSettings settings) {
         this.settings = settings;
@@ -47,7 +51,7 @@ public final class DurabilityChecker implements Checker {
 
     @Override
     public String invariant() {
-        return findings.invariant();
+        return INVARIANT;
     }
 
     @Override
@@ -63,21 +67,28 @@ public final class DurabilityChecker implements Checker {
             State now = view.state(agent);
             if (now != null && now != before) {
                 boolean sameProcess = Objects.equals(view.process(agent), processes[agent]);
-                compare(agent, before, now, sameProcess, vanished);
+                compare(view.round(), agent, before, now, sameProcess, vanished);
                 states[agent] = now;
                 processes[agent] = view.process(agent);
             }
         }
-        for (Vanished each : vanished) { // after the scan: the deleting agent may have a higher index
-            Entry deletion = deletions.get(each.entry.key());
-            if (!view.isAhead(each.agent, each.entry, settings)
-                    && (deletion == null || !deletion.supersedes(each.entry))) {
-                findings.add(view.round(), "agent " + each.agent + " dropped " + each.entry + ", which nobody deleted");
-            }
-        }
+        // after the scan: the deleting agent may have a higher index
+        vanished.removeIf(each -> isAccountedFor(each)
+                || view.isAhead(each.agent, each.entry, settings)
+                || ExpiryRecord.isSpent(each.entry, view.nowMillis(each.agent)));
+        vanished.stream().limit(MISSING_MAX - missing.size()).forEach(missing::add);
+        missing.removeIf(this::isAccountedFor);
     }
 
-    private void compare(int agent, @Nullable State before, State now, boolean sameProcess, List<Vanished> vanished) {
+    private boolean isAccountedFor(Vanished each) {
+        State state = states[each.agent];
+        Entry held = state == null ? null : state.get(each.entry.key());
+        Entry deletion = deletions.get(each.entry.key());
+        return (held != null && !each.entry.supersedes(held)) || (deletion != null && deletion.supersedes(each.entry));
+    }
+
+    private void compare(
+            long round, int agent, @Nullable State before, State now, boolean sameProcess, List<Vanished> vanished) {
         if (known.size() >= TRANSITIONS_MAX) {
             known.clear();
         }
@@ -92,7 +103,7 @@ public final class DurabilityChecker implements Checker {
         if (sameProcess) {
             now.trie().forEachMissing(before.trie(), entry -> {
                 if (!entry.isTombstone() && entry.scope() == Scope.SWARM && now.get(entry.key()) == null) {
-                    vanished.add(new Vanished(agent, entry));
+                    vanished.add(new Vanished(round, agent, entry));
                 }
             });
         }
@@ -106,6 +117,9 @@ public final class DurabilityChecker implements Checker {
 
     @Override
     public List<Violation> violations() {
+        ViolationLog findings = new ViolationLog(INVARIANT);
+        missing.forEach(each ->
+                findings.add(each.round, "agent " + each.agent + " dropped " + each.entry + ", which nobody deleted"));
         return findings.all();
     }
 }

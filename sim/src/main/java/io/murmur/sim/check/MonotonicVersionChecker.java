@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <li>a newer entry replaces it,
  * <li>it is a tombstone below a watermark that the agent has raised,
  * <li>it has scope group, and so stays behind when the agent or its owner changes groups,
- * <li>the agent with the highest watermark has collected it, or
+ * <li>the highest watermark covers it, which {@link DurabilityChecker} judges, or
  * <li>a skewed clock gave it a version that the agent or its peers do not accept, or its owner has corrected the version.
  * </ul>
  */
@@ -68,7 +68,7 @@ public final class MonotonicVersionChecker implements Checker {
         }
     }
 
-    /** Returns the state with the highest watermark. Other agents may drop only entries that it does not have. */
+    /** Returns the state with the highest watermark. Agents may drop only entries that it covers. */
     private static @Nullable State mostCollected(ObservedSwarm view) {
         State mostCollected = null;
         for (int agent = 0; agent < view.capacity(); agent++) {
@@ -117,9 +117,7 @@ public final class MonotonicVersionChecker implements Checker {
     }
 
     private static boolean collected(@Nullable State mostCollected, Entry entry) {
-        return mostCollected != null
-                && entry.version() <= mostCollected.watermark()
-                && !entry.equals(mostCollected.get(entry.key()));
+        return mostCollected != null && entry.version() <= mostCollected.watermark();
     }
 
     @Override

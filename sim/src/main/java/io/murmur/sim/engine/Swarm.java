@@ -154,6 +154,10 @@ public final class Swarm implements AutoCloseable {
                 : List.of();
     }
 
+    public boolean isPartitioned() {
+        return !conditions.cuts().isEmpty();
+    }
+
     /** Makes an agent leave gracefully. */
     public void leave(int index) {
         command(index, agent -> agent.leave(nowNanos()));

@@ -29,6 +29,9 @@ final class Truth {
     /** The live agents that a peer has declared dead, and that have not refuted it yet. */
     private final BitSet buried = new BitSet();
 
+    /** The agents that have started during the current partition. The other side cannot know of them. */
+    private final BitSet unmet = new BitSet();
+
     /** Whether any live agent has been declared dead, as in every partition. */
     private boolean divided;
 
@@ -86,6 +89,12 @@ final class Truth {
             live.set(index, up);
         }
         buried.and(live);
+        unmet.or(started);
+        if (swarm.isPartitioned()) {
+            unmet.stream().forEach(index -> doubtedRounds[index] = round);
+        } else {
+            unmet.clear();
+        }
         if (divided) {
             doubtUnlisted(round);
         }

@@ -126,15 +126,15 @@ class CheckersTest {
     }
 
     @Test
-    void anEntryMayDisappearIfAnotherAgentCollectedItAndOnlyThen() {
+    void anEntryMayDisappearBelowTheHighestWatermarkAndOnlyThere() {
         Checker checker = versions();
-        swarm.states[0] = swarm.state(swarm.entry("kept", 5, "v")).collect(Version.of(6, 0));
-        swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("kept", 5, "v"));
+        swarm.states[0] = swarm.state().collect(Version.of(6, 0));
+        swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("kept", 7, "v"));
         check(checker);
-        swarm.states[1] = swarm.state(swarm.entry("kept", 5, "v"));
+        swarm.states[1] = swarm.state(swarm.entry("kept", 7, "v"));
         assertEquals(List.of(), check(checker));
         swarm.states[1] = swarm.state();
-        assertFalse(check(checker).isEmpty(), "the agent that collected still has it");
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
@@ -170,14 +170,16 @@ class CheckersTest {
     }
 
     @Test
-    void aRaisedWatermarkExcusesNoLostValue() {
-        Checker checker = versions();
+    void aRaisedWatermarkExcusesNoLostValueUnlessItComesBack() {
+        Checker checker = new DurabilityChecker(GossipSettings.lan());
         for (int agent = 0; agent < FakeSwarm.AGENTS; agent++) {
             swarm.states[agent] = swarm.state(swarm.entry("k", 5, "v")).collect(Version.of(agent == 1 ? 4 : 6, 0));
         }
         check(checker);
         swarm.states[1] = swarm.state().collect(Version.of(6, 0));
         assertFalse(check(checker).isEmpty());
+        swarm.states[1] = swarm.states[0];
+        assertEquals(List.of(), check(checker));
     }
 
     @Test

@@ -26,6 +26,11 @@ public record History(List<Period> periods) {
 
     private static final int PERIODS_MAX = 8;
 
+    public History {
+        assert periods.stream().allMatch(period -> period.fromMillis <= period.toMillis)
+                : "a period ends before it begins";
+    }
+
     /** A period in Unix milliseconds, including both ends. */
     public record Period(long fromMillis, long toMillis) {}
 

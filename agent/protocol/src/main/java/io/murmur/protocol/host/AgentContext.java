@@ -136,7 +136,6 @@ public final class AgentContext {
 
     /** Replaces the roster within the same group. */
     public void roster(Roster next) {
-
         roster = next;
     }
 
@@ -243,7 +242,6 @@ public final class AgentContext {
 
     public void state(State next) {
         assert next.watermark() >= state.watermark() || next.watermark() == Version.NEVER : "the watermark fell";
-
         state = next;
     }
 
