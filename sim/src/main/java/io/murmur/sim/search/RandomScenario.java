@@ -135,7 +135,9 @@ public final class RandomScenario {
         int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100) : draws.oneOf(5, 20));
         workload.putAll(keys("from", first, "to", last, "perRound", 1));
         if (large) {
-            workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000, 40_000));
+            // in lockstep a round trip outlasts the timeout of a large value's fetch
+            int largest = "network".equals(root.get("timing")) ? 40_000 : 16_384;
+            workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000, largest));
         }
         boolean overwrites = draws.chance(collects ? 0.7 : 0.3);
         if (overwrites) {
