@@ -255,7 +255,7 @@ public final class Synchronisation {
     /** Returns whether the agent has at most a part of the state, and no peer responds that could supply the rest. */
     private boolean isCutOff(Returning state) {
         return earlier.periods().isEmpty()
-                && local.nowNanos() - state.respondedNanos >= STALL_NANOS / 2
+                && local.nowNanos() - Math.max(state.respondedNanos, agreedNanos) >= STALL_NANOS / 2
                 && (local.peers() > 0 || gossip.retention().isAbsenceKnown());
     }
 

@@ -133,6 +133,16 @@ class RetentionTest {
         assertEquals(3_000, swarm.agent(ready).state().size());
     }
 
+    @Test
+    void newAgentsThatStartTogetherAreSynchronisedWithinSeconds() {
+        Swarm swarm = new Swarm(Settings.lan(), 57);
+        swarm.join(1);
+        swarm.join(0);
+
+        assertTrue(swarm.until(
+                () -> swarm.running().stream().allMatch(agent -> agent.sync().isSynchronised()), 10 * SECOND));
+    }
+
     /** A heap of 64 MB holds 12 MB of entries. */
     @Test
     @Tag("campaign")
