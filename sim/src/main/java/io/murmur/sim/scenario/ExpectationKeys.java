@@ -59,7 +59,7 @@ final class ExpectationKeys {
             Key.integer(
                     "healthyWithinRounds",
                     0,
-                    "from the last fault or write: for 50 rounds, all agents are ready, know their members, form one tree without a lost group and are idle; they then agree, and a write spreads as in a new swarm"));
+                    "from the last fault or write: for 50 rounds, all agents are ready, know their members, form one tree without a lost group and are idle; they then agree, and one of two writes spreads as in a new swarm"));
 
     private ExpectationKeys() {}
 }
