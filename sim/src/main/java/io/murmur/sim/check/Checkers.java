@@ -20,6 +20,7 @@ public final class Checkers {
         all = List.of(
                 new MonotonicVersionChecker(gossip),
                 new DurabilityChecker(gossip),
+                new ReadinessChecker(gossip),
                 new IntegrityChecker(),
                 new StateEqualityChecker(),
                 new ConvergenceChecker(bounds.agreementRounds()),

@@ -36,6 +36,9 @@ public interface ObservedSwarm {
     @Nullable
     Object process(int agent);
 
+    /** Returns whether an agent is running, has joined, and reports that it has its peers' state. */
+    boolean isReady(int agent);
+
     /** Returns an agent's state, or null if it has never started. */
     @Nullable
     State state(int agent);

@@ -2,6 +2,7 @@ package io.murmur.sim.check;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -85,6 +86,14 @@ public sealed class SwarmView implements ObservedSwarm {
     @Override
     public @Nullable Object process(int agent) {
         return swarm.agent(agent);
+    }
+
+    @Override
+    public boolean isReady(int agent) {
+        Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
+        return seen != null
+                && seen.lifecycle() == Lifecycle.READY
+                && seen.sync().isSynchronised();
     }
 
     @Override

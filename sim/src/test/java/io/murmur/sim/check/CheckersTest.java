@@ -15,8 +15,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,26 @@ class CheckersTest {
             checkers.check(swarm);
         }
         assertEquals(List.of(), checkers.violations());
+    }
+
+    @Test
+    void aRestartedAgentMayBeReadyOnlyWithTheKeysOfItsPeers() {
+        State full = swarm.state(swarm.entry("a", 1, "x"));
+        assertEquals(List.of(), turnReady(full, full));
+        assertEquals(1, turnReady(full, swarm.state()).size());
+    }
+
+    private List<Violation> turnReady(State ofPeers, State own) {
+        Checker checker = new ReadinessChecker(Settings.lan().gossip());
+        Arrays.fill(swarm.states, ofPeers);
+        check(checker);
+        swarm.lives[2] = new Object();
+        swarm.states[2] = swarm.state();
+        swarm.ready[2] = false;
+        check(checker);
+        swarm.states[2] = own;
+        swarm.ready[2] = true;
+        return check(checker);
     }
 
     /** Rounds of 200 ms and a maximum drift of 10 s. */

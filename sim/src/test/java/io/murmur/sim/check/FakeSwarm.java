@@ -24,6 +24,7 @@ final class FakeSwarm implements ObservedSwarm {
     final Hasher hasher = new Hasher();
     final @Nullable Object[] lives = {"a", "b", "c"};
     final boolean[] running = {true, true, true};
+    final boolean[] ready = {true, true, true};
     final int[] sent = new int[AGENTS];
     final int[] payloads = new int[AGENTS];
     final int[] bytesSent = new int[AGENTS];
@@ -81,6 +82,11 @@ final class FakeSwarm implements ObservedSwarm {
     @Override
     public long calmRounds() {
         return calm;
+    }
+
+    @Override
+    public boolean isReady(int agent) {
+        return running[agent] && ready[agent];
     }
 
     @Override

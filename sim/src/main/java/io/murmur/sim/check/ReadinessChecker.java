@@ -1,0 +1,105 @@
+package io.murmur.sim.check;
+
+import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Invariant 9: an agent that turns ready has every key that all its ready peers had when it started, and still have.
+ *
+ * <p>Exempt are an agent that was ready before it found such a peer, and one that has stopped waiting.
+ */
+public final class ReadinessChecker implements Checker {
+    /** Less than an agent waits for entries that do not arrive. */
+    private static final long WAIT_NANOS = 25_000_000_000L;
+
+    private final ViolationLog findings = new ViolationLog("ready means synchronised");
+    private final long waitRounds;
+    private final List<Starting> starting = new ArrayList<>();
+    private @Nullable Object[] processes = new Object[0];
+    private @Nullable State[] readyStates = new State[0];
+
+    /** @param before the state of each agent that was ready at the last check before this one started */
+    private record Starting(int agent, Object process, long round, List<@Nullable State> before) {}
+
+    public ReadinessChecker(GossipSettings settings) {
+        waitRounds = WAIT_NANOS / settings.intervalNanos();
+    }
+
+    @Override
+    public String invariant() {
+        return findings.invariant();
+    }
+
+    @Override
+    public void check(ObservedSwarm view) {
+        boolean isFirst = processes.length != view.capacity();
+        if (isFirst) {
+            processes = new Object[view.capacity()];
+        }
+        starting.removeIf(each -> isOver(view, each));
+        List<@Nullable State> before = Arrays.asList(readyStates);
+        readyStates = new State[processes.length];
+        for (int agent = 0; agent < processes.length; agent++) {
+            Object process = view.process(agent);
+            boolean isReady = view.isReady(agent);
+            if (process != null && !isFirst && !isReady && !process.equals(processes[agent])) {
+                starting.add(new Starting(agent, process, view.round(), before));
+            }
+            processes[agent] = process;
+            readyStates[agent] = isReady ? view.state(agent) : null;
+        }
+    }
+
+    private boolean isOver(ObservedSwarm view, Starting each) {
+        if (!Objects.equals(view.process(each.agent), each.process) || view.round() - each.round > waitRounds) {
+            return true;
+        }
+        State state = view.state(each.agent);
+        Roster roster = view.roster(each.agent);
+        if (!view.isReady(each.agent) || state == null || roster == null) {
+            return false;
+        }
+        List<State> peers = new ArrayList<>();
+        roster.forEach(member -> addStates(view, each, member, peers));
+        if (!peers.isEmpty() && view.allHonest()) {
+            state.trie().forEachMissing(peers.getFirst().trie(), entry -> {
+                if (state.get(entry.key()) == null && isHeldByAll(entry, peers)) {
+                    findings.add(view.round(), "agent " + each.agent + " is ready without " + entry);
+                }
+            });
+        }
+        return true;
+    }
+
+    private static void addStates(ObservedSwarm view, Starting each, Member member, List<State> to) {
+        int peer = view.indexOf(member);
+        if (peer != each.agent && view.running(peer)) {
+            State before = each.before.get(peer);
+            State now = view.state(peer);
+            if (before != null && now != null) {
+                to.add(before);
+                to.add(now);
+            }
+        }
+    }
+
+    private static boolean isHeldByAll(Entry entry, List<State> states) {
+        return !entry.isTombstone()
+                && entry.scope() == Scope.SWARM
+                && states.stream().allMatch(state -> entry.equals(state.get(entry.key())));
+    }
+
+    @Override
+    public List<Violation> violations() {
+        return findings.all();
+    }
+}
