@@ -75,7 +75,9 @@ public final class Main {
 
     private static int printUsageError(ParameterException error) {
         CommandLine line = error.getCommandLine();
-        line.getErr().println("murmur sim: " + error.getMessage());
+        line.getErr()
+                .println("murmur sim: "
+                        + String.valueOf(error.getMessage()).replace("option option", "option")); // picocli's slip
         if (error instanceof UnmatchedArgumentException unknown
                 && !unknown.getSuggestions().isEmpty()) {
             line.getErr().println("Did you mean " + String.join(" or ", unknown.getSuggestions()) + "?");

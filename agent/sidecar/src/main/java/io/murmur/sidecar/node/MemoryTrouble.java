@@ -18,6 +18,9 @@ public final class MemoryTrouble implements Observer {
     private final Troubles troubles;
     private volatile boolean rejected;
 
+    /** Whether an entry was rejected since the trouble was raised. */
+    private boolean full;
+
     public MemoryTrouble(HeapShares heap, Troubles troubles) {
         this.heap = heap;
         this.troubles = troubles;
@@ -31,16 +34,21 @@ public final class MemoryTrouble implements Observer {
 
     /** Raises the trouble above 15/16 of a limit or after a rejection, and clears it at 14/16. Called periodically. */
     public void check(View view) {
-        boolean full = rejected;
+        boolean justRejected = rejected;
         rejected = false;
-        if (full || isFilled(view, 15)) {
+        if (justRejected || isFilled(view, 15)) {
+            full |= justRejected;
             int entriesMax = heap.entries().entriesMax();
             boolean counted = view.state().size() > entriesMax * 15L / 16;
+            String state = full
+                    ? "the agent is full: it rejects writes and may miss those of others"
+                    : "the agent is nearly full";
             troubles.raise(
                     Trouble.MEMORY,
-                    "the agent is full: it rejects writes and may miss those of others; delete entries or raise its limits: "
+                    state + "; delete entries or raise its limits: "
                             + (counted ? "limits.entries is " + entriesMax : heap));
         } else if (!isFilled(view, 14)) {
+            full = false;
             troubles.clear(Trouble.MEMORY, "the agent is no longer full");
         }
     }

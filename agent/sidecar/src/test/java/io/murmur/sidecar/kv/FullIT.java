@@ -20,6 +20,7 @@ class FullIT {
             for (int i = 0; i < 4; i++) {
                 assertEquals(200, api.put("/v1/entries/" + i, value).statusCode());
             }
+            Eventually.until(() -> api.get("/v1/health").body().contains("the agent is nearly full"));
             assertProblem(507, api.put("/v1/entries/4", value));
             assertEquals(200, api.put("/v1/entries/long", "x".repeat(60_000)).statusCode());
             assertProblem(507, api.put("/v1/entries/longer", "x".repeat(60_001)));
