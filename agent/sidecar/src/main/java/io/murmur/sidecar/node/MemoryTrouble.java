@@ -38,19 +38,25 @@ public final class MemoryTrouble implements Observer {
         rejected = false;
         if (justRejected || isFilled(view, 15)) {
             full |= justRejected;
-            int entriesMax = heap.entries().entriesMax();
-            boolean counted = view.state().size() > entriesMax * 15L / 16;
             String state = full
                     ? "the agent is full: it rejects writes and may miss those of others"
                     : "the agent is nearly full";
             troubles.raise(
-                    Trouble.MEMORY,
-                    state + "; delete entries or raise its limits: "
-                            + (counted ? "limits.entries is " + entriesMax : heap));
+                    Trouble.MEMORY, state + "; delete entries or raise its limits: " + reachedLimit(view.state()));
         } else if (!isFilled(view, 14)) {
             full = false;
             troubles.clear(Trouble.MEMORY, "the agent is no longer full");
         }
+    }
+
+    private String reachedLimit(State state) {
+        Limits limits = heap.entries();
+        if (state.size() > limits.entriesMax() * 15L / 16) {
+            return "limits.entries is " + limits.entriesMax();
+        }
+        return state.bytes() > limits.stateBytesMax() * 15L / 16
+                ? "limits.state is " + limits.stateBytesMax() + " bytes"
+                : heap.toString();
     }
 
     /** Returns whether the entries exceed the given fraction of any limit. */

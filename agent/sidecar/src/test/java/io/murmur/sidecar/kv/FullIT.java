@@ -2,6 +2,7 @@ package io.murmur.sidecar.kv;
 
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
@@ -21,6 +22,7 @@ class FullIT {
                 assertEquals(200, api.put("/v1/entries/" + i, value).statusCode());
             }
             Eventually.until(() -> api.get("/v1/health").body().contains("the agent is nearly full"));
+            assertTrue(api.get("/v1/health").body().contains("limits.state is 40960 bytes"));
             assertProblem(507, api.put("/v1/entries/4", value));
             assertEquals(200, api.put("/v1/entries/long", "x".repeat(60_000)).statusCode());
             assertProblem(507, api.put("/v1/entries/longer", "x".repeat(60_001)));
