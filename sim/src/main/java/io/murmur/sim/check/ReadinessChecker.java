@@ -1,7 +1,6 @@
 package io.murmur.sim.check;
 
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Invariant 9: an agent that turns ready has every key that all its ready peers had when it started, and still have.
  *
- * <p>Exempt are an agent that was ready before it found such a peer, and one that has stopped waiting.
+ * <p>Exempt are an agent that is alone, one that may have matched another starting agent, and one that stopped waiting.
  */
 public final class ReadinessChecker implements Checker {
     /** Less than an agent waits for entries that do not arrive. */
@@ -68,8 +67,7 @@ public final class ReadinessChecker implements Checker {
         if (!view.isReady(each.agent) || state == null || roster == null) {
             return false;
         }
-        List<State> peers = new ArrayList<>();
-        roster.forEach(member -> addStates(view, each, member, peers));
+        List<State> peers = statesOfPeers(view, each, roster);
         if (!peers.isEmpty() && view.allHonest()) {
             state.trie().forEachMissing(peers.getFirst().trie(), entry -> {
                 if (state.get(entry.key()) == null && isHeldByAll(entry, peers)) {
@@ -80,16 +78,23 @@ public final class ReadinessChecker implements Checker {
         return true;
     }
 
-    private static void addStates(ObservedSwarm view, Starting each, Member member, List<State> to) {
-        int peer = view.indexOf(member);
-        if (peer != each.agent && view.running(peer)) {
-            State before = each.before.get(peer);
-            State now = view.state(peer);
-            if (before != null && now != null) {
-                to.add(before);
-                to.add(now);
+    /** Returns the earlier and present states of the running peers, or none if one of them was not ready then. */
+    private static List<State> statesOfPeers(ObservedSwarm view, Starting each, Roster roster) {
+        List<Integer> peers = new ArrayList<>();
+        roster.forEach(member -> peers.add(view.indexOf(member)));
+        List<State> states = new ArrayList<>();
+        for (int peer : peers) {
+            if (peer != each.agent && view.running(peer)) {
+                State before = each.before.get(peer);
+                State now = view.state(peer);
+                if (before == null || now == null) {
+                    return List.of();
+                }
+                states.add(before);
+                states.add(now);
             }
         }
+        return states;
     }
 
     private static boolean isHeldByAll(Entry entry, List<State> states) {
