@@ -135,6 +135,23 @@
       </dependency>
       <dependency>
         <groupId>io.murmur</groupId>
+        <artifactId>murmur-crdt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
+        <artifactId>murmur-voting</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
+        <artifactId>murmur-voting</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
         <artifactId>murmur-hierarchical</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -17,6 +17,8 @@
 
   <modules>
     <module>protocol</module>
+    <module>crdt</module>
+    <module>voting</module>
     <module>telemetry</module>
     <module>config</module>
     <module>program</module>

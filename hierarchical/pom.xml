@@ -13,12 +13,20 @@
 
   <artifactId>murmur-hierarchical</artifactId>
   <name>Murmur :: hierarchical</name>
-  <description>Kernel 2: sub-swarms, elections, votes, certificates, reputation, emergence.</description>
+  <description>Kernel 2: groups, elections, the tree, and queries along it.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.murmur</groupId>
       <artifactId>murmur-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-crdt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-voting</artifactId>
     </dependency>
     <dependency>
       <groupId>com.dynatrace.hash4j</groupId>
@@ -40,12 +48,14 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The hierarchical kernel depends on the protocol kernel and hash4j (HyperLogLog) only.</message>
+                  <message>The hierarchical kernel depends on the protocol kernel, its two extensions and hash4j (HyperLogLog) only.</message>
                   <excludes>
                     <exclude>*</exclude>
                   </excludes>
                   <includes>
                     <include>io.murmur:murmur-protocol</include>
+                    <include>io.murmur:murmur-crdt</include>
+                    <include>io.murmur:murmur-voting</include>
                     <include>org.jspecify:jspecify</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>com.dynatrace.hash4j:hash4j</include>
@@ -72,6 +82,12 @@
         <dependency>
           <groupId>io.murmur</groupId>
           <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-voting</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

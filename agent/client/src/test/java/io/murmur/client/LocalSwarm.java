@@ -3,9 +3,9 @@ package io.murmur.client;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.http.ApiServer;
+import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.murmur.config;
 
 import io.murmur.hierarchical.agent.AgentFactory;
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.SendBudget;

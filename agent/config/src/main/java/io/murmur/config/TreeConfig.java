@@ -1,11 +1,11 @@
 package io.murmur.config;
 
-import io.murmur.hierarchical.election.ElectionSettings;
-import io.murmur.hierarchical.group.FormationSettings;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.spread.SpreadSettings;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.ElectionSettings;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.spread.SpreadSettings;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.Ids;
 
 /**
  * The {@code tree} section. See {@link FormationSettings}, {@link ElectionSettings} and {@link SpreadSettings} for the

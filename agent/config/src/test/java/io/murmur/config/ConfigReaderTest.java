@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.text.ConfigException;
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.host.SendBudget;
 import java.util.ArrayList;
 import java.util.List;

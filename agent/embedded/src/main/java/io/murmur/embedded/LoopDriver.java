@@ -1,6 +1,6 @@
 package io.murmur.embedded;
 
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.program.Context;
 import io.murmur.program.driver.Driver;
 import io.murmur.program.driver.ProgramHost;
@@ -8,10 +8,10 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Writer;
-import io.murmur.sidecar.http.ApiException;
-import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.feature.service.TagMatcher;
+import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.service.TagMatcher;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;

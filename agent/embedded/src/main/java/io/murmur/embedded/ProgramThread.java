@@ -4,7 +4,7 @@ import io.murmur.program.Context;
 import io.murmur.program.Program;
 import io.murmur.program.driver.Driver;
 import io.murmur.protocol.host.Event;
-import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
 import java.lang.System.Logger;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.murmur.embedded;
 
 import io.murmur.config.text.ControlCharacters;
-import io.murmur.sidecar.feature.Feature;
-import io.murmur.sidecar.health.Trouble;
-import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
 import java.lang.System.Logger;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -30,7 +30,7 @@ class StartIT {
             "jdk.jfr.internal.MetadataRepository ",
             "netty.channel.epoll.Native ",
             "HttpServerCodec ",
-            "sidecar.http.RouteTable ");
+            "sidecar.api.http.RouteTable ");
 
     private final Agents agents = new Agents();
 

@@ -1,7 +1,7 @@
 package io.murmur.fidelity;
 
 import io.murmur.protocol.host.Event;
-import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.host.node.Observer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;

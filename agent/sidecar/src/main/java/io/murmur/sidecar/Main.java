@@ -2,7 +2,7 @@ package io.murmur.sidecar;
 
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.cli.base.LedgerJar;
-import io.murmur.sidecar.log.LastingLog;
+import io.murmur.sidecar.feature.log.LastingLog;
 
 /** The entry point of {@code murmur}. */
 public final class Main {

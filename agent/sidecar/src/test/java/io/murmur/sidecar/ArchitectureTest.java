@@ -21,7 +21,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyCommandsDependOnTheAssembly = noClasses()
             .that()
-            .resideOutsideOfPackages("io.murmur.sidecar.run", "io.murmur.sidecar.cli..", "io.murmur.sidecar.demo")
+            .resideOutsideOfPackages("io.murmur.sidecar.run", "io.murmur.sidecar.cli..", "io.murmur.sidecar.cli.demo")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.murmur.sidecar.run");

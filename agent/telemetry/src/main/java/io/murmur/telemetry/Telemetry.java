@@ -1,7 +1,5 @@
 package io.murmur.telemetry;
 
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
-import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.wire.CreationContext;
@@ -34,6 +32,8 @@ import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Build;
 import io.murmur.telemetry.vocabulary.Instrumentation;
+import io.murmur.voting.chain.DecisionEvent;
+import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.metrics.Meter;

@@ -2,10 +2,6 @@ package io.murmur.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
-import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
@@ -15,6 +11,10 @@ import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.voting.agreement.QuestionOutcome;
+import io.murmur.voting.agreement.QuestionResult;
+import io.murmur.voting.chain.DecisionEvent;
+import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;

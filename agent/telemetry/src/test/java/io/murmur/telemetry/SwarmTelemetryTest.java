@@ -2,9 +2,9 @@ package io.murmur.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.gather.Gathered;
-import io.murmur.hierarchical.gather.query.GatherQuery;
-import io.murmur.hierarchical.index.LookupStatus.Freshness;
+import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.hierarchical.query.gather.question.GatherQuery;
+import io.murmur.hierarchical.query.index.LookupStatus.Freshness;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;

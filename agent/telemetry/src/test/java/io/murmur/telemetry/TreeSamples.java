@@ -1,15 +1,15 @@
 package io.murmur.telemetry;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionRejection;
-import io.murmur.hierarchical.group.Headcount;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.spread.SpreadEvent;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.Summary;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.Stamp;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.election.ElectionRejection;
+import io.murmur.hierarchical.tree.group.Headcount;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.spread.SpreadEvent;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.Stamp;
 import io.murmur.protocol.host.Event;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,6 @@ package io.murmur.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.voting.chain.DecisionView;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Nominee;
-import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.epoch.WeightRule;
-import io.murmur.hierarchical.voting.proof.StartedEpoch;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -15,6 +9,12 @@ import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.voting.chain.DecisionView;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.Nominee;
+import io.murmur.voting.epoch.SignedEpoch;
+import io.murmur.voting.epoch.WeightRule;
+import io.murmur.voting.proof.StartedEpoch;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

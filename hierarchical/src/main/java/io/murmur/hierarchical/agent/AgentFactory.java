@@ -1,14 +1,14 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.tree.KnownTree;
-import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.ValueInterner;
+import io.murmur.voting.Decisions;
 import org.jspecify.annotations.Nullable;
 
 /**

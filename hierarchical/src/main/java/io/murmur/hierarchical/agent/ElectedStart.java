@@ -1,11 +1,11 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.election.ElectedTerm;
-import io.murmur.hierarchical.group.LocalGroup;
-import io.murmur.hierarchical.group.LocalGroups;
-import io.murmur.hierarchical.report.MemberReports;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.Summary;
+import io.murmur.hierarchical.tree.election.ElectedTerm;
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.report.MemberReports;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Scope;
 import java.util.List;

@@ -1,19 +1,21 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.TimerKinds;
-import io.murmur.hierarchical.bridge.FlatSide;
-import io.murmur.hierarchical.gather.query.SignedQuery;
-import io.murmur.hierarchical.group.FormationSettings;
-import io.murmur.hierarchical.legacy.LegacyEvidence;
-import io.murmur.hierarchical.legacy.MarkerKey;
-import io.murmur.hierarchical.merging.MergingExtension;
-import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.crdt.MergingExtension;
+import io.murmur.hierarchical.query.gather.question.SignedQuery;
+import io.murmur.hierarchical.tree.bridge.FlatSide;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.legacy.MarkerKey;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.voting.Decider;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.VotingProtocols;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

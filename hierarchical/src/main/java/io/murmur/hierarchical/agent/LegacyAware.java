@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
 import java.util.List;
 
 /** A protocol extension that knows whether tags and services must be published under scope {@code swarm}. */

@@ -1,12 +1,12 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.KnownTerm;
-import io.murmur.hierarchical.group.LocalGroup;
-import io.murmur.hierarchical.group.LocalGroups;
-import io.murmur.hierarchical.tree.Contact;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.group.KnownTerm;
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.host.AgentContext;
 
 /**

@@ -1,20 +1,20 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.TimerKinds;
-import io.murmur.hierarchical.aggregate.publish.TotalPublisher;
-import io.murmur.hierarchical.facts.FactIndex;
-import io.murmur.hierarchical.gather.Gather;
-import io.murmur.hierarchical.gather.GatherContext;
-import io.murmur.hierarchical.gather.query.GatherQuery;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.group.LocalGroups;
-import io.murmur.hierarchical.index.ServiceIndex;
-import io.murmur.hierarchical.legacy.LegacyDetector;
-import io.murmur.hierarchical.wire.Family;
+import io.murmur.hierarchical.query.aggregate.publish.TotalPublisher;
+import io.murmur.hierarchical.query.facts.FactIndex;
+import io.murmur.hierarchical.query.gather.Gather;
+import io.murmur.hierarchical.query.gather.GatherContext;
+import io.murmur.hierarchical.query.gather.question.GatherQuery;
+import io.murmur.hierarchical.query.index.ServiceIndex;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.legacy.LegacyDetector;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Family;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.election.ElectionState;
-import io.murmur.hierarchical.group.LocalGroup;
-import io.murmur.hierarchical.group.LocalGroups;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.KnownTree;
-import io.murmur.hierarchical.tree.MissingGroup;
-import io.murmur.hierarchical.tree.Summary;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.ElectionState;
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.model.MissingGroup;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
 import java.util.ArrayList;
 import java.util.List;

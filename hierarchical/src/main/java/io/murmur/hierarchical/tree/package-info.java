@@ -1,9 +1,4 @@
-/**
- * The tree of groups as immutable values. A {@link io.murmur.hierarchical.tree.Descriptor} describes one group, a
- * {@link io.murmur.hierarchical.tree.Directory} lists the groups of one unit, and a
- * {@link io.murmur.hierarchical.tree.KnownTree} is one agent's view of the tree. Agents with equal views can share the
- * instances.
- */
+/** Forms and maintains the tree of groups, elects its leaders, and multicasts along it. */
 @NullMarked
 package io.murmur.hierarchical.tree;
 

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.Scene;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.wire.TreeCodec;
-import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.wire.TreeCodec;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.testing.RecordingHost;
 import io.murmur.protocol.testing.Swarm;

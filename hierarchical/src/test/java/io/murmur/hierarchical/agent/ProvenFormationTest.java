@@ -2,13 +2,13 @@ package io.murmur.hierarchical.agent;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.group.FormationSettings;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.testing.Swarm;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,12 +6,12 @@ import static io.murmur.hierarchical.testing.Scene.UNIT;
 import static io.murmur.hierarchical.testing.Scene.UNIT_MEMBER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.testing.Scene;
-import io.murmur.hierarchical.tree.Loss;
-import io.murmur.hierarchical.tree.SwarmTerm;
-import io.murmur.hierarchical.wire.TopCodec;
-import io.murmur.hierarchical.wire.TopMessage;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Loss;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
+import io.murmur.hierarchical.tree.wire.TopCodec;
+import io.murmur.hierarchical.tree.wire.TopMessage;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Rig;

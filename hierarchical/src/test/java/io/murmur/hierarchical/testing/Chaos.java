@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.ElectionSettings;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.ElectionSettings;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.host.SeededRandom;
 import java.util.HashSet;
 import java.util.List;

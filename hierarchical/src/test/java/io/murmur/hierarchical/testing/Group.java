@@ -1,9 +1,9 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.ElectionSettings;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.ElectionSettings;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.host.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collections;

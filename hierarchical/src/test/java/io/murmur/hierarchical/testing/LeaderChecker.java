@@ -1,12 +1,12 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.Electorate;
-import io.murmur.hierarchical.wire.Ids;
-import io.murmur.hierarchical.wire.Stamp;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.Electorate;
+import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.hierarchical.tree.wire.Stamp;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.ElectionSettings;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.ElectionSettings;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.Ids;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.murmur.hierarchical.testing;
 
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.agent.TreeView.GroupView;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.ElectionWriter;
-import io.murmur.hierarchical.wire.TreeCodec;
-import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.ElectionWriter;
+import io.murmur.hierarchical.tree.wire.TreeCodec;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;

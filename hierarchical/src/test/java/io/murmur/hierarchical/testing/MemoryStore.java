@@ -1,8 +1,8 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.group.ElectionStore;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

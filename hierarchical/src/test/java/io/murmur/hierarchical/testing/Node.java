@@ -1,15 +1,15 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.Election;
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionHost;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.wire.DecodeResult;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.ElectionReader;
-import io.murmur.hierarchical.wire.ElectionWriter;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.Election;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.election.ElectionHost;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.wire.DecodeResult;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.ElectionReader;
+import io.murmur.hierarchical.tree.wire.ElectionWriter;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.host.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;

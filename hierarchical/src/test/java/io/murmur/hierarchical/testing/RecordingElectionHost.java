@@ -1,10 +1,10 @@
 package io.murmur.hierarchical.testing;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionHost;
-import io.murmur.hierarchical.election.ElectionRejection;
-import io.murmur.hierarchical.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.election.ElectionHost;
+import io.murmur.hierarchical.tree.election.ElectionRejection;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import java.util.ArrayList;
 import java.util.List;
 

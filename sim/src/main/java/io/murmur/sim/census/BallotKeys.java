@@ -1,8 +1,8 @@
 package io.murmur.sim.census;
 
-import io.murmur.hierarchical.census.proof.AggregateScheme;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.census.proof.AggregateScheme;
 
 /** The keys of all places of a roll, and their scheme. Thread-safe. */
 sealed interface BallotKeys extends AggregateScheme permits IdealKeys, RealKeys {

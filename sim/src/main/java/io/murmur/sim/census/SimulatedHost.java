@@ -1,15 +1,15 @@
 package io.murmur.sim.census;
 
-import io.murmur.hierarchical.census.CensusHost;
-import io.murmur.hierarchical.census.proof.AggregateScheme;
-import io.murmur.hierarchical.census.proof.Place;
-import io.murmur.hierarchical.census.proof.Roll;
-import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.voting.chain.DecisionStore;
-import io.murmur.hierarchical.voting.epoch.SignatureCheck;
-import io.murmur.hierarchical.voting.epoch.VoteSigner;
+import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.census.CensusHost;
+import io.murmur.voting.census.proof.AggregateScheme;
+import io.murmur.voting.census.proof.Place;
+import io.murmur.voting.census.proof.Roll;
+import io.murmur.voting.chain.DecisionStore;
+import io.murmur.voting.epoch.SignatureCheck;
+import io.murmur.voting.epoch.VoteSigner;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -1,17 +1,17 @@
 package io.murmur.sim.census;
 
-import io.murmur.hierarchical.census.CensusHost;
-import io.murmur.hierarchical.census.proof.CensusCertificate;
-import io.murmur.hierarchical.census.proof.Place;
-import io.murmur.hierarchical.census.proof.Roll;
-import io.murmur.hierarchical.census.proof.RollHeader;
-import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.engine.Population;
+import io.murmur.voting.census.CensusHost;
+import io.murmur.voting.census.proof.CensusCertificate;
+import io.murmur.voting.census.proof.Place;
+import io.murmur.voting.census.proof.Roll;
+import io.murmur.voting.census.proof.RollHeader;
+import io.murmur.voting.epoch.SignatureCheck;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.murmur.sim.check;
 
-import io.murmur.hierarchical.aggregate.AggregateKey;
+import io.murmur.hierarchical.query.aggregate.AggregateKey;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Scope;

@@ -1,7 +1,5 @@
 package io.murmur.sim.cli;
 
-import io.murmur.hierarchical.voting.agreement.VoterSet;
-import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.DecisionsResult;
 import io.murmur.sim.decide.DecisionsRun;
@@ -18,6 +16,8 @@ import io.murmur.sim.report.VotingReportJson;
 import io.murmur.sim.scenario.DecisionsScenarioReader;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.VotingScenarioReader;
+import io.murmur.voting.agreement.VoterSet;
+import io.murmur.voting.epoch.Epoch;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

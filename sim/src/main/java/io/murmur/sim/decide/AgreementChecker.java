@@ -1,14 +1,14 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.agreement.Decision;
-import io.murmur.hierarchical.voting.agreement.Phase;
-import io.murmur.hierarchical.voting.agreement.Signed;
-import io.murmur.hierarchical.voting.agreement.Vote;
-import io.murmur.hierarchical.voting.proof.Certificate;
-import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.agreement.Decision;
+import io.murmur.voting.agreement.Phase;
+import io.murmur.voting.agreement.Signed;
+import io.murmur.voting.agreement.Vote;
+import io.murmur.voting.proof.Certificate;
+import io.murmur.voting.proof.CertificateCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

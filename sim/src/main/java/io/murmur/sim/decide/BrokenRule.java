@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Step;
-import io.murmur.hierarchical.voting.agreement.VoterState;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.voting.agreement.Step;
+import io.murmur.voting.agreement.VoterState;
 
 /** A protocol rule that the honest voters of a run break, to show that the checker detects the consequences. */
 public enum BrokenRule {

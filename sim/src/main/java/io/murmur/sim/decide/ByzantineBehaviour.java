@@ -1,7 +1,7 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Decision;
-import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.voting.agreement.Decision;
+import io.murmur.voting.agreement.Signed;
 import java.util.List;
 
 /** A Byzantine voter with a single instance. It runs the protocol, but tampers with its output for a period. */

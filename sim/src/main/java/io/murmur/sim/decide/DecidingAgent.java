@@ -1,8 +1,5 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agent.Decider;
-import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;
@@ -10,6 +7,9 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.voting.Decider;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.chain.DecisionEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.factor.FactorRule;
+import io.murmur.voting.factor.FactorRule;
 import java.util.List;
 
 /** A fault injected into a {@link DecisionsRun}. Agents are identified by index. */

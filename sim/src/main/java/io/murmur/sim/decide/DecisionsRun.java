@@ -2,9 +2,9 @@ package io.murmur.sim.decide;
 
 import static io.murmur.sim.decide.Timeline.SECOND;
 
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
-import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.voting.chain.DecisionEvent;
+import io.murmur.voting.proof.Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

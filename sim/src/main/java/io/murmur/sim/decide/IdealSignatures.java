@@ -1,17 +1,17 @@
 package io.murmur.sim.decide;
 
-import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
 
-import io.murmur.hierarchical.voting.agreement.Signed;
-import io.murmur.hierarchical.voting.countersign.Countersignature;
-import io.murmur.hierarchical.voting.countersign.Countersigner;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.VoteSigner;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.agreement.Signed;
+import io.murmur.voting.countersign.Countersignature;
+import io.murmur.voting.countersign.Countersigner;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.EpochVoter;
+import io.murmur.voting.epoch.VoteSigner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

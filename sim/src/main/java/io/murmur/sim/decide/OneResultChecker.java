@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.agreement.QuestionResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.voting.chain.DecisionView;
-import io.murmur.hierarchical.voting.chain.VoteOutcome;
-import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.decide.QuestionBatch.Answers;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.chain.DecisionView;
+import io.murmur.voting.chain.VoteOutcome;
+import io.murmur.voting.epoch.SignedEpoch;
+import io.murmur.voting.proof.Question;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

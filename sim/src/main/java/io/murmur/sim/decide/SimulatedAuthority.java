@@ -1,14 +1,14 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.chain.SupportSurvey;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Nominee;
-import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.epoch.WeightRule;
-import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.chain.SupportSurvey;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.Nominee;
+import io.murmur.voting.epoch.SignedEpoch;
+import io.murmur.voting.epoch.WeightRule;
+import io.murmur.voting.factor.FactorRule;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.voting.chain.DecisionStore;
+import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.store.InMemoryElectionStore;
+import io.murmur.voting.chain.DecisionStore;
 import java.util.Map;
 import java.util.TreeMap;
 

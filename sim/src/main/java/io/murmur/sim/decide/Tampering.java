@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Signed;
-import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.voting.agreement.Signed;
+import io.murmur.voting.agreement.Vote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,13 +1,13 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.agreement.BlockChoice;
-import io.murmur.hierarchical.voting.agreement.Decision;
-import io.murmur.hierarchical.voting.agreement.Proposal;
-import io.murmur.hierarchical.voting.agreement.Signed;
-import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.agreement.BlockChoice;
+import io.murmur.voting.agreement.Decision;
+import io.murmur.voting.agreement.Proposal;
+import io.murmur.voting.agreement.Signed;
+import io.murmur.voting.agreement.Vote;
 import java.util.List;
 import java.util.SplittableRandom;
 

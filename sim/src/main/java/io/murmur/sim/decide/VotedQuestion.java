@@ -1,15 +1,15 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
-import io.murmur.hierarchical.voting.agreement.VoterReport;
-import io.murmur.hierarchical.voting.agreement.VoterSet;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Nominee;
-import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.agreement.QuestionResult;
+import io.murmur.voting.agreement.VoterReport;
+import io.murmur.voting.agreement.VoterSet;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.Nominee;
+import io.murmur.voting.epoch.WeightRule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;

@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.VoterSet;
-import io.murmur.hierarchical.voting.chain.DecisionSettings;
-import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.voting.agreement.VoterSet;
+import io.murmur.voting.chain.DecisionSettings;
+import io.murmur.voting.epoch.Epoch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

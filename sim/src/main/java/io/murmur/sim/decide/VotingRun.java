@@ -1,9 +1,9 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.agreement.Decision;
-import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.agreement.Decision;
+import io.murmur.voting.agreement.Signed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,9 +1,9 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.voting.agreement.VoterSet;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.voting.agreement.VoterSet;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.EpochVoter;
+import io.murmur.voting.epoch.WeightRule;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

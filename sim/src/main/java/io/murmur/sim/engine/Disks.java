@@ -1,10 +1,10 @@
 package io.murmur.sim.engine;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.state.State;

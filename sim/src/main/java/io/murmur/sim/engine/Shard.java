@@ -1,7 +1,7 @@
 package io.murmur.sim.engine;
 
 import com.github.benmanes.caffeine.cache.Interner;
-import io.murmur.hierarchical.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;

@@ -4,11 +4,11 @@ import static io.murmur.protocol.random.SplitMix64.mix;
 
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;

@@ -4,24 +4,28 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.snapshot.ObjectGraph;
+import java.util.List;
 import java.util.Set;
 
 /** Saves a swarm between intervals, or restores it into a swarm without agents. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record SwarmSnapshot(Swarm swarm, Shard[] shards, WorkerPool workers, Timing timing, AgentStarter starter) {
+    private static final List<String> KERNELS =
+            List.of("io.murmur.protocol.", "io.murmur.crdt", "io.murmur.voting", "io.murmur.hierarchical.");
+
     /** The packages of values that agents share. Every other kernel object belongs to a single agent. */
     private static final Set<String> SHARED = Set.of(
             "io.murmur.protocol.merkle",
             "io.murmur.protocol.state",
             "io.murmur.protocol.roster",
             "io.murmur.protocol.wire",
-            "io.murmur.hierarchical.tree",
-            "io.murmur.hierarchical.wire");
+            "io.murmur.hierarchical.tree.model",
+            "io.murmur.hierarchical.tree.wire");
 
     /** Returns whether instances of a class belong to a single agent. */
     static boolean isPart(Class<?> type) {
         String home = type.getPackageName();
-        return (home.startsWith("io.murmur.protocol.") || home.startsWith("io.murmur.hierarchical."))
+        return KERNELS.stream().anyMatch(home::startsWith)
                 && !SHARED.contains(home)
                 && !type.isRecord()
                 && !type.isArray()

@@ -2,10 +2,10 @@ package io.murmur.sim.facts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.murmur.hierarchical.facts.EntryFields;
-import io.murmur.hierarchical.facts.FactNames;
-import io.murmur.hierarchical.facts.MemberFacts;
-import io.murmur.hierarchical.facts.Readings;
+import io.murmur.hierarchical.query.facts.EntryFields;
+import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.hierarchical.query.facts.MemberFacts;
+import io.murmur.hierarchical.query.facts.Readings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.OwnedKey;

@@ -2,8 +2,8 @@ package io.murmur.sim.facts;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
-import io.murmur.hierarchical.facts.Readings;
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.facts.Readings;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.List;
 import java.util.Map;

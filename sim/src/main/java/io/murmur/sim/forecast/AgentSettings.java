@@ -3,7 +3,7 @@ package io.murmur.sim.forecast;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigChange;
 import io.murmur.config.ProtocolSettings;
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import java.util.List;
 import java.util.stream.Stream;

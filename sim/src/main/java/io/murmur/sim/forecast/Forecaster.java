@@ -3,9 +3,9 @@ package io.murmur.sim.forecast;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;

@@ -1,6 +1,6 @@
 package io.murmur.sim.forecast;
 
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.network.Latency;

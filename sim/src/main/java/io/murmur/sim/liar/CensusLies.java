@@ -1,14 +1,14 @@
 package io.murmur.sim.liar;
 
-import io.murmur.hierarchical.agent.Decider;
-import io.murmur.hierarchical.census.CensusMessage;
-import io.murmur.hierarchical.census.Censuses;
-import io.murmur.hierarchical.census.Places;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import io.murmur.sim.engine.Interceptor;
+import io.murmur.voting.Decider;
+import io.murmur.voting.census.CensusMessage;
+import io.murmur.voting.census.Censuses;
+import io.murmur.voting.census.Places;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

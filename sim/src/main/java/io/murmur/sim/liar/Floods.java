@@ -1,8 +1,8 @@
 package io.murmur.sim.liar;
 
-import io.murmur.hierarchical.tree.Job;
-import io.murmur.hierarchical.wire.SpreadCodec;
-import io.murmur.hierarchical.wire.SpreadMessage;
+import io.murmur.hierarchical.tree.model.Job;
+import io.murmur.hierarchical.tree.wire.SpreadCodec;
+import io.murmur.hierarchical.tree.wire.SpreadMessage;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.random.SplitMix64;

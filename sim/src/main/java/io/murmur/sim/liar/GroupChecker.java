@@ -1,7 +1,7 @@
 package io.murmur.sim.liar;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;

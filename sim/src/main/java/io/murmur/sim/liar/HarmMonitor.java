@@ -1,6 +1,6 @@
 package io.murmur.sim.liar;
 
-import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;

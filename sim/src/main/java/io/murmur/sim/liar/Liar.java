@@ -1,14 +1,14 @@
 package io.murmur.sim.liar;
 
-import io.murmur.hierarchical.wire.Family;
-import io.murmur.hierarchical.wire.SpreadCodec;
-import io.murmur.hierarchical.wire.SpreadMessage;
+import io.murmur.hierarchical.tree.wire.SpreadCodec;
+import io.murmur.hierarchical.tree.wire.SpreadMessage;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Family;
 import io.murmur.protocol.wire.Message;
 import io.murmur.sim.engine.Interceptor;
 import java.util.List;

@@ -4,11 +4,11 @@ import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView.GroupView;
-import io.murmur.hierarchical.wire.ElectionMessage;
-import io.murmur.hierarchical.wire.ElectionWriter;
-import io.murmur.hierarchical.wire.Electorate;
-import io.murmur.hierarchical.wire.Ids;
-import io.murmur.hierarchical.wire.Slice;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.ElectionWriter;
+import io.murmur.hierarchical.tree.wire.Electorate;
+import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.hierarchical.tree.wire.Slice;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;

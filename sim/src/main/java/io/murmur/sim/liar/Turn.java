@@ -1,7 +1,7 @@
 package io.murmur.sim.liar;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.tree.Contact;
+import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.merkle.Hash;

@@ -2,13 +2,13 @@ package io.murmur.sim.merging;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
-import io.murmur.hierarchical.merging.ChangeOutcome;
-import io.murmur.hierarchical.merging.MergingValues;
-import io.murmur.hierarchical.merging.Siblings;
-import io.murmur.hierarchical.merging.ValueChange;
-import io.murmur.hierarchical.merging.counter.AddOutcome;
-import io.murmur.hierarchical.merging.part.Parts;
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.ChangeOutcome;
+import io.murmur.crdt.MergingValues;
+import io.murmur.crdt.Siblings;
+import io.murmur.crdt.ValueChange;
+import io.murmur.crdt.counter.AddOutcome;
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.State;

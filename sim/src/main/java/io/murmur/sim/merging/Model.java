@@ -1,12 +1,12 @@
 package io.murmur.sim.merging;
 
-import io.murmur.hierarchical.merging.ChangeOutcome;
-import io.murmur.hierarchical.merging.Siblings;
-import io.murmur.hierarchical.merging.ValueChange;
-import io.murmur.hierarchical.merging.counter.Counter;
-import io.murmur.hierarchical.merging.part.Part;
-import io.murmur.hierarchical.merging.part.Parts;
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.ChangeOutcome;
+import io.murmur.crdt.Siblings;
+import io.murmur.crdt.ValueChange;
+import io.murmur.crdt.counter.Counter;
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;

@@ -1,13 +1,13 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.aggregate.ReadingProof;
-import io.murmur.hierarchical.aggregate.Total;
-import io.murmur.hierarchical.aggregate.TotalVerifier;
-import io.murmur.hierarchical.aggregate.TotalVerifier.Verdict;
-import io.murmur.hierarchical.gather.query.AggregateQuery;
-import io.murmur.hierarchical.summary.Reading;
-import io.murmur.hierarchical.summary.Stats;
-import io.murmur.hierarchical.summary.Summary;
+import io.murmur.hierarchical.query.aggregate.ReadingProof;
+import io.murmur.hierarchical.query.aggregate.Total;
+import io.murmur.hierarchical.query.aggregate.TotalVerifier;
+import io.murmur.hierarchical.query.aggregate.TotalVerifier.Verdict;
+import io.murmur.hierarchical.query.gather.question.AggregateQuery;
+import io.murmur.hierarchical.query.summary.Reading;
+import io.murmur.hierarchical.query.summary.Stats;
+import io.murmur.hierarchical.query.summary.Summary;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactPlan;

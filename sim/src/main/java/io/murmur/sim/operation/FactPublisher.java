@@ -1,10 +1,10 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.facts.FactNames;
-import io.murmur.hierarchical.facts.Facts;
-import io.murmur.hierarchical.facts.MemberFacts;
-import io.murmur.hierarchical.facts.Readings;
-import io.murmur.hierarchical.facts.ServiceFact;
+import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.hierarchical.query.facts.Facts;
+import io.murmur.hierarchical.query.facts.MemberFacts;
+import io.murmur.hierarchical.query.facts.Readings;
+import io.murmur.hierarchical.query.facts.ServiceFact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;

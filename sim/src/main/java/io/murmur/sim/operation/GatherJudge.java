@@ -1,16 +1,16 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.aggregate.Total;
-import io.murmur.hierarchical.facts.Where;
-import io.murmur.hierarchical.gather.Gathered;
-import io.murmur.hierarchical.gather.query.AggregateQuery;
-import io.murmur.hierarchical.gather.query.BestQuery;
-import io.murmur.hierarchical.gather.query.GatherQuery;
-import io.murmur.hierarchical.gather.query.HolderQuery;
-import io.murmur.hierarchical.gather.query.MemberFilter;
-import io.murmur.hierarchical.gather.query.MemberQuery;
-import io.murmur.hierarchical.gather.query.Page;
-import io.murmur.hierarchical.gather.query.TallyQuery;
+import io.murmur.hierarchical.query.aggregate.Total;
+import io.murmur.hierarchical.query.facts.Where;
+import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.hierarchical.query.gather.question.AggregateQuery;
+import io.murmur.hierarchical.query.gather.question.BestQuery;
+import io.murmur.hierarchical.query.gather.question.GatherQuery;
+import io.murmur.hierarchical.query.gather.question.HolderQuery;
+import io.murmur.hierarchical.query.gather.question.MemberFilter;
+import io.murmur.hierarchical.query.gather.question.MemberQuery;
+import io.murmur.hierarchical.query.gather.question.Page;
+import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Preference;

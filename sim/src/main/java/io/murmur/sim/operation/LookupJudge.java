@@ -1,7 +1,7 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.index.Lookup;
-import io.murmur.hierarchical.index.LookupStatus;
+import io.murmur.hierarchical.query.index.Lookup;
+import io.murmur.hierarchical.query.index.LookupStatus;
 import io.murmur.sim.engine.Swarm;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.murmur.sim.operation;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.index.IndexEvent;
-import io.murmur.hierarchical.index.Lookup;
-import io.murmur.hierarchical.wire.Family;
+import io.murmur.hierarchical.query.index.IndexEvent;
+import io.murmur.hierarchical.query.index.Lookup;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.wire.Family;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.operation.OperationResult.Verdict;

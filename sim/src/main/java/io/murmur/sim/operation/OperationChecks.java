@@ -1,6 +1,6 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.facts.FactNames;
+import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.check.Violation;

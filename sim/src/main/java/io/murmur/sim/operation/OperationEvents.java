@@ -1,11 +1,11 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.census.CensusEvent;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.index.IndexEvent;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.engine.EventSink;
+import io.murmur.voting.census.CensusEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,10 +2,9 @@ package io.murmur.sim.operation;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
-import io.murmur.hierarchical.census.CensusEvent;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.index.IndexEvent;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.query.index.IndexEvent;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;
@@ -19,6 +18,7 @@ import io.murmur.sim.footprint.Footprint;
 import io.murmur.sim.footprint.FootprintMeter;
 import io.murmur.sim.scenario.Operation;
 import io.murmur.sim.scenario.Scenario;
+import io.murmur.voting.census.CensusEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;

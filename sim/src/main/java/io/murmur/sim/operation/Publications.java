@@ -1,17 +1,17 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.aggregate.AggregateKey;
-import io.murmur.hierarchical.aggregate.Definition;
-import io.murmur.hierarchical.aggregate.Total;
-import io.murmur.hierarchical.aggregate.publish.PublishedTotal;
-import io.murmur.hierarchical.gather.Gathered;
-import io.murmur.hierarchical.gather.query.AggregateQuery;
-import io.murmur.hierarchical.wire.Family;
+import io.murmur.hierarchical.query.aggregate.AggregateKey;
+import io.murmur.hierarchical.query.aggregate.Definition;
+import io.murmur.hierarchical.query.aggregate.Total;
+import io.murmur.hierarchical.query.aggregate.publish.PublishedTotal;
+import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.hierarchical.query.gather.question.AggregateQuery;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Family;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.operation.OperationResult.Verdict;

@@ -1,7 +1,7 @@
 package io.murmur.sim.operation;
 
-import io.murmur.hierarchical.aggregate.Reporter;
-import io.murmur.hierarchical.facts.Readings;
+import io.murmur.hierarchical.query.aggregate.Reporter;
+import io.murmur.hierarchical.query.facts.Readings;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactPlan;
 import java.util.ArrayList;

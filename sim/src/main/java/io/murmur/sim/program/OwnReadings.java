@@ -1,8 +1,8 @@
 package io.murmur.sim.program;
 
-import io.murmur.hierarchical.aggregate.Reporter;
-import io.murmur.hierarchical.facts.Readings;
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.aggregate.Reporter;
+import io.murmur.hierarchical.query.facts.Readings;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;

@@ -27,6 +27,8 @@ public record ProgramFailure(int agent, long nanos, String what) {
     private static boolean isMurmur(String name) {
         return name.startsWith("io.murmur.program.")
                 || name.startsWith("io.murmur.protocol.")
+                || name.startsWith("io.murmur.crdt.")
+                || name.startsWith("io.murmur.voting.")
                 || name.startsWith("io.murmur.hierarchical.")
                 || name.equals(ShardPrograms.class.getName())
                 || name.equals(OwnReadings.class.getName());

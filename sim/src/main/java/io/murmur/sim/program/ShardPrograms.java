@@ -1,7 +1,7 @@
 package io.murmur.sim.program;
 
-import io.murmur.hierarchical.facts.FactNames;
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.program.driver.Driver;
 import io.murmur.program.driver.ProgramException;
 import io.murmur.program.driver.ProgramFactory;

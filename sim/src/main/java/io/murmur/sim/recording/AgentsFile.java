@@ -1,6 +1,6 @@
 package io.murmur.sim.recording;
 
-import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.Swarm;

@@ -1,7 +1,7 @@
 package io.murmur.sim.recording;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
 import java.util.Comparator;
 import java.util.HexFormat;

@@ -1,8 +1,8 @@
 package io.murmur.sim.recording;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;

@@ -3,7 +3,7 @@ package io.murmur.sim.run;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;

@@ -1,7 +1,7 @@
 package io.murmur.sim.run;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;

@@ -2,8 +2,8 @@ package io.murmur.sim.run;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.tree.Descriptor;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sim.engine.Population;

@@ -1,16 +1,16 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.chain.DecisionSettings;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.factor.FactorRule;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.sim.decide.CountersignPlan;
 import io.murmur.sim.decide.DecisionsFault;
 import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.QuestionBatch;
 import io.murmur.sim.decide.TimeSpan;
 import io.murmur.sim.decide.TroubleKind;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.chain.DecisionSettings;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.factor.FactorRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.gather.query.Criteria;
-import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.query.gather.question.Criteria;
+import io.murmur.hierarchical.query.summary.Shape;
 import java.util.List;
 
 /** Something that an application or an operator does at an agent, before each of some rounds. */

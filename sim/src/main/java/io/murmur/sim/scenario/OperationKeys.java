@@ -1,10 +1,10 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.aggregate.Definitions;
-import io.murmur.hierarchical.facts.Where;
-import io.murmur.hierarchical.gather.query.Criteria;
-import io.murmur.hierarchical.gather.query.PagedQuery;
-import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.query.aggregate.Definitions;
+import io.murmur.hierarchical.query.facts.Where;
+import io.murmur.hierarchical.query.gather.question.Criteria;
+import io.murmur.hierarchical.query.gather.question.PagedQuery;
+import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.sim.facts.FactPlan;
 import java.util.List;

@@ -4,7 +4,7 @@ import static io.murmur.sim.engine.Plan.ELECTED_AGENTS_MAX;
 import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
 
 import io.murmur.hierarchical.agent.AgentFactory;
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;

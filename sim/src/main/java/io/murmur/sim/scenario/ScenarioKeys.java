@@ -1,8 +1,8 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.merging.ValueWriter;
-import io.murmur.hierarchical.merging.counter.CounterWriter;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.crdt.ValueWriter;
+import io.murmur.crdt.counter.CounterWriter;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Limits;
 import io.murmur.sim.engine.TimingKind;

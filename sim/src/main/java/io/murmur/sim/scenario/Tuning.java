@@ -1,9 +1,9 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.election.ElectionSettings;
-import io.murmur.hierarchical.group.FormationSettings;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.spread.SpreadSettings;
+import io.murmur.hierarchical.tree.election.ElectionSettings;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.spread.SpreadSettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.membership.MembershipSettings;

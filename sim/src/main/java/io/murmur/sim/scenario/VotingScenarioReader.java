@@ -1,12 +1,12 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.sim.decide.BrokenRule;
 import io.murmur.sim.decide.Liars;
 import io.murmur.sim.decide.Lies;
 import io.murmur.sim.decide.TimeSpan;
 import io.murmur.sim.decide.UnstableNetwork;
 import io.murmur.sim.decide.VotingPlan;
+import io.murmur.voting.agreement.VoterSet;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.murmur.sim.store;
 
-import io.murmur.hierarchical.election.Configuration;
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.ElectionStore;
-import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Address;
 import java.util.ArrayList;

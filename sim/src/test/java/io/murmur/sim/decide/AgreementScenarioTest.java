@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.voting.agreement.Judgement;
+import io.murmur.voting.agreement.Judgement;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;

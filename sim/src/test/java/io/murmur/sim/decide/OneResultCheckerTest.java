@@ -3,12 +3,12 @@ package io.murmur.sim.decide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.voting.agreement.Block;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
-import io.murmur.hierarchical.voting.agreement.VoterReport;
-import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.voting.agreement.Block;
+import io.murmur.voting.agreement.QuestionResult;
+import io.murmur.voting.agreement.VoterReport;
+import io.murmur.voting.agreement.VoterSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.group.Headcount;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.tree.Contact;
-import io.murmur.hierarchical.tree.Summary;
-import io.murmur.hierarchical.wire.TreeCodec;
-import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.hierarchical.tree.group.Headcount;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.wire.TreeCodec;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;

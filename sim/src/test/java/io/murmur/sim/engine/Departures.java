@@ -1,6 +1,6 @@
 package io.murmur.sim.engine;
 
-import io.murmur.hierarchical.group.TopEvent;
+import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;

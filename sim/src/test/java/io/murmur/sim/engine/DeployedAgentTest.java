@@ -7,7 +7,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.agent.LegacyAware;
-import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.state.OwnedName;

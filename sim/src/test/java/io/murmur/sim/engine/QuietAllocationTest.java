@@ -3,9 +3,9 @@ package io.murmur.sim.engine;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.wire.Family;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.wire.Family;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Topology;
 import java.lang.management.ManagementFactory;

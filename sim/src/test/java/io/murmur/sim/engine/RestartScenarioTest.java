@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.group.HierarchySettings;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.MissingGroup;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.MissingGroup;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sim.facts.FactPlan;

@@ -3,11 +3,11 @@ package io.murmur.sim.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.election.HardState;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.tree.Contact;
-import io.murmur.hierarchical.tree.Directory;
-import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Directory;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.ZoneRange;
 import java.util.ArrayList;

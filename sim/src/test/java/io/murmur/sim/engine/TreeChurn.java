@@ -1,7 +1,7 @@
 package io.murmur.sim.engine;
 
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.tree.SwarmTerm;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Scope;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.group.FormationSettings;
-import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;

@@ -3,12 +3,12 @@ package io.murmur.sim.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.aggregate.Definition;
-import io.murmur.hierarchical.aggregate.Total;
-import io.murmur.hierarchical.gather.Gather;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.gather.query.AggregateQuery;
-import io.murmur.hierarchical.summary.Shape;
+import io.murmur.hierarchical.query.aggregate.Definition;
+import io.murmur.hierarchical.query.aggregate.Total;
+import io.murmur.hierarchical.query.gather.Gather;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.query.gather.question.AggregateQuery;
+import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.operation.OperationResult.Verdict;

@@ -2,15 +2,15 @@ package io.murmur.sim.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.facts.Where;
-import io.murmur.hierarchical.gather.Coverage;
-import io.murmur.hierarchical.gather.Gathered;
-import io.murmur.hierarchical.gather.query.BestQuery;
-import io.murmur.hierarchical.gather.query.GatherQuery;
-import io.murmur.hierarchical.gather.query.HolderQuery;
-import io.murmur.hierarchical.gather.query.MemberFilter;
-import io.murmur.hierarchical.gather.query.MemberQuery;
-import io.murmur.hierarchical.gather.query.Page;
+import io.murmur.hierarchical.query.facts.Where;
+import io.murmur.hierarchical.query.gather.Coverage;
+import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.hierarchical.query.gather.question.BestQuery;
+import io.murmur.hierarchical.query.gather.question.GatherQuery;
+import io.murmur.hierarchical.query.gather.question.HolderQuery;
+import io.murmur.hierarchical.query.gather.question.MemberFilter;
+import io.murmur.hierarchical.query.gather.question.MemberQuery;
+import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.merkle.Hash;

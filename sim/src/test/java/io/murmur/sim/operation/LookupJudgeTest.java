@@ -2,11 +2,11 @@ package io.murmur.sim.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.gather.Coverage;
-import io.murmur.hierarchical.gather.query.InstanceRow;
-import io.murmur.hierarchical.index.Lookup;
-import io.murmur.hierarchical.index.LookupStatus;
-import io.murmur.hierarchical.index.LookupStatus.Freshness;
+import io.murmur.hierarchical.query.gather.Coverage;
+import io.murmur.hierarchical.query.gather.question.InstanceRow;
+import io.murmur.hierarchical.query.index.Lookup;
+import io.murmur.hierarchical.query.index.LookupStatus;
+import io.murmur.hierarchical.query.index.LookupStatus.Freshness;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.engine.Swarm;

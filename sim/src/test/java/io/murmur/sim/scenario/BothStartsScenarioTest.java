@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.facts.MemberFacts;
-import io.murmur.hierarchical.facts.ServiceFact;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.Directory;
+import io.murmur.hierarchical.query.facts.MemberFacts;
+import io.murmur.hierarchical.query.facts.ServiceFact;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;

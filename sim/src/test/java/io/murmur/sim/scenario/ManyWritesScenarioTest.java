@@ -3,7 +3,7 @@ package io.murmur.sim.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.spread.SpreadEvent;
+import io.murmur.hierarchical.tree.spread.SpreadEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.Options;

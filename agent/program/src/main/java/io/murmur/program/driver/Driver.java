@@ -2,11 +2,9 @@ package io.murmur.program.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.program.Aggregate;
 import io.murmur.program.Change;
 import io.murmur.program.Context;
@@ -24,6 +22,8 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.chain.DecisionEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.facts.Readings;
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.facts.Readings;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.program.Context;
 import io.murmur.program.Question;
 import io.murmur.program.Scope;

@@ -1,6 +1,6 @@
 package io.murmur.program.driver;
 
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.state.Writer;
 import org.jspecify.annotations.Nullable;

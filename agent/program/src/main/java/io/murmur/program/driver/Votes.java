@@ -1,12 +1,12 @@
 package io.murmur.program.driver;
 
-import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
-import io.murmur.hierarchical.voting.chain.DecisionView;
-import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.program.Decision;
 import io.murmur.program.Question;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.agreement.QuestionResult;
+import io.murmur.voting.chain.DecisionView;
+import io.murmur.voting.proof.AskedQuestion;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

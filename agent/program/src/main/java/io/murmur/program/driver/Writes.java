@@ -2,11 +2,6 @@ package io.murmur.program.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.murmur.hierarchical.agent.Decider;
-import io.murmur.hierarchical.voting.Decisions;
-import io.murmur.hierarchical.voting.agreement.QuestionResult;
-import io.murmur.hierarchical.voting.chain.VoteOutcome;
-import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -21,6 +16,11 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.Decider;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.agreement.QuestionResult;
+import io.murmur.voting.chain.VoteOutcome;
+import io.murmur.voting.proof.Question;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package io.murmur.program.driver;
 
-import io.murmur.hierarchical.summary.Reading;
+import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.program.Program;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.bench;
 
-import io.murmur.hierarchical.facts.Where;
+import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.choice.AgentSelector;
 import io.murmur.protocol.choice.Criterion;
@@ -19,8 +19,8 @@ import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Writer;
-import io.murmur.sidecar.service.Catalogue;
-import io.murmur.sidecar.service.TagMatcher;
+import io.murmur.sidecar.feature.service.Catalogue;
+import io.murmur.sidecar.feature.service.TagMatcher;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

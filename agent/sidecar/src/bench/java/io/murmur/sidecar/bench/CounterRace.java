@@ -1,7 +1,7 @@
 package io.murmur.sidecar.bench;
 
-import io.murmur.hierarchical.merging.counter.Counter;
-import io.murmur.sidecar.http.Requests;
+import io.murmur.crdt.counter.Counter;
+import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;

@@ -3,7 +3,7 @@ package io.murmur.sidecar.bench;
 import com.sun.management.OperatingSystemMXBean;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Status;
-import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.host.node.Observer;
 import java.lang.management.ManagementFactory;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

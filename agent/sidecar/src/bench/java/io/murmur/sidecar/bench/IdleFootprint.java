@@ -2,7 +2,7 @@ package io.murmur.sidecar.bench;
 
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

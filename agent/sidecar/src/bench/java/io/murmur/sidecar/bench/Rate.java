@@ -2,7 +2,7 @@ package io.murmur.sidecar.bench;
 
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.host.node.Node;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

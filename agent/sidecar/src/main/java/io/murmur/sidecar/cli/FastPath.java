@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.config.Setting;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.admin.AgentCommand;
 import io.murmur.sidecar.cli.admin.WarmUp;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Output;
-import io.murmur.sidecar.http.Encodings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-/** The interface through which a feature plugs into the sidecar. */
+/** Layer 5: one package for each feature, with its logic, routes and JSON documents. */
 @NullMarked
 package io.murmur.sidecar.feature;
 

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.run;
 
 import io.murmur.config.Sockets;
-import io.murmur.sidecar.transport.EventLoops;
+import io.murmur.sidecar.os.transport.EventLoops;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.run;
 
 import io.murmur.config.Sockets;
-import io.murmur.sidecar.transport.EventLoops;
+import io.murmur.sidecar.os.transport.EventLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Reports the agent's state to systemd by the sd_notify protocol: one datagram to a Unix socket. */
 public final class Supervisor {
-    private static final Logger LOG = System.getLogger(Supervisor.class.getName());
+    private static final Logger LOG = System.getLogger("io.murmur.sidecar.run.Supervisor");
 
     private final String socket;
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.sidecar.Main;
-import io.murmur.sidecar.ledger.LocalLedger;
-import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.feature.ledger.LocalLedger;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.murmur.sidecar.fleet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.telemetry.Collector;
+import io.murmur.sidecar.feature.telemetry.Collector;
 import io.murmur.sidecar.testing.Program;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

@@ -2,10 +2,10 @@ package io.murmur.sidecar.fleet;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.trust.security.Keyring;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.murmur.sidecar.telemetry.Collector;
-import io.murmur.sidecar.telemetry.Prometheus;
+import io.murmur.sidecar.feature.telemetry.Collector;
+import io.murmur.sidecar.feature.telemetry.Prometheus;
 import io.murmur.sidecar.testing.Program;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.fleet;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.murmur.sidecar.telemetry.Prometheus;
+import io.murmur.sidecar.feature.telemetry.Prometheus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.manual.Page;
-import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.os.health.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.Main;
-import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
 import java.io.File;

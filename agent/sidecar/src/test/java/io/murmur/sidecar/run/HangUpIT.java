@@ -3,9 +3,9 @@ package io.murmur.sidecar.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

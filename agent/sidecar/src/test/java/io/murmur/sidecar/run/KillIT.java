@@ -1,9 +1,9 @@
 package io.murmur.sidecar.run;
 
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -3,10 +3,10 @@ package io.murmur.sidecar.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;

@@ -3,11 +3,11 @@ package io.murmur.sidecar.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UnusedFeaturesIT {
     private static final Pattern LEDGER_CLASS = Pattern.compile(
-            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Members|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
+            "^(io\\.murmur\\.(ledger|sidecar\\.feature\\.ledger\\.Ledger(Host|Members|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
     /** The libraries for a census, for distinct counts, and for post-quantum signatures. */
     private static final Pattern LIBRARY_CLASS =

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.trouble;
 
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.trouble.Layout.AgentSpec;
 import io.murmur.sidecar.trouble.Row.Step;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;

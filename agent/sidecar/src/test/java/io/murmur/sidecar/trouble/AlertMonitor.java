@@ -1,7 +1,7 @@
 package io.murmur.sidecar.trouble;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.murmur.sidecar.telemetry.Prometheus;
+import io.murmur.sidecar.feature.telemetry.Prometheus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

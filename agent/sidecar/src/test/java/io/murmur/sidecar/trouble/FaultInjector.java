@@ -25,7 +25,7 @@ import java.util.Objects;
  */
 public final class FaultInjector {
     private static final String FILE = "murmur.faults";
-    private static final Path CLOCKS = Path.of("io/murmur/sidecar/transport/MachineClocks$1.class");
+    private static final Path CLOCKS = Path.of("io/murmur/sidecar/os/transport/MachineClocks$1.class");
     private static final int PIECE_BYTES = 64 << 10;
 
     private static final List<byte[]> BALLAST = new ArrayList<>();

@@ -3,7 +3,7 @@ package io.murmur.sidecar.trouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.telemetry.Prometheus;
+import io.murmur.sidecar.feature.telemetry.Prometheus;
 import io.murmur.sidecar.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;

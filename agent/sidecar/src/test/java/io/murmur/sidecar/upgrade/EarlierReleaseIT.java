@@ -4,9 +4,9 @@ import static io.murmur.sidecar.upgrade.MixedAgents.FLAT;
 import static io.murmur.sidecar.upgrade.MixedAgents.TREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.merging.MergingValues;
-import io.murmur.hierarchical.merging.counter.Counter;
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.MergingValues;
+import io.murmur.crdt.counter.Counter;
+import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;

@@ -5,7 +5,7 @@ import static io.murmur.sidecar.upgrade.MixedAgents.TREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.http.Events;
+import io.murmur.sidecar.api.http.Events;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.CommandRun;
-import io.murmur.sidecar.http.Events;
-import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.hierarchical.voting.agreement.VoterSet;
-import io.murmur.hierarchical.voting.chain.DecisionView;
-import io.murmur.hierarchical.voting.chain.DecisionView.Poll;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.voting.epoch.WeightRule;
-import io.murmur.hierarchical.voting.factor.Deductions;
 import io.murmur.schema.MurmurAttributes.QuestionState;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.telemetry.vocabulary.Series;
+import io.murmur.voting.agreement.VoterSet;
+import io.murmur.voting.chain.DecisionView;
+import io.murmur.voting.chain.DecisionView.Poll;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.SignedEpoch;
+import io.murmur.voting.epoch.WeightRule;
+import io.murmur.voting.factor.Deductions;
 import io.opentelemetry.api.metrics.BatchCallback;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;

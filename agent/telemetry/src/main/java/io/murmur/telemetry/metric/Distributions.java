@@ -1,13 +1,13 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.index.IndexEvent;
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.query.index.IndexEvent;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.telemetry.vocabulary.Series;
 import io.murmur.telemetry.vocabulary.SwarmVocabulary;
+import io.murmur.voting.chain.DecisionEvent;
 import io.opentelemetry.context.Context;
 
 /**

@@ -1,6 +1,6 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.telemetry.vocabulary.SwarmVocabulary;

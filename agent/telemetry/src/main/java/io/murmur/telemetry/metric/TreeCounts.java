@@ -1,16 +1,15 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.election.ElectionRejection;
-import io.murmur.hierarchical.facts.FactEvent;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.group.TopEvent;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.index.IndexEvent;
-import io.murmur.hierarchical.legacy.LegacyEvent;
-import io.murmur.hierarchical.spread.SpreadEvent;
-import io.murmur.hierarchical.values.OwnersGone;
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.query.facts.FactEvent;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.query.index.IndexEvent;
+import io.murmur.hierarchical.query.values.OwnersGone;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.election.ElectionRejection;
+import io.murmur.hierarchical.tree.group.TopEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.legacy.LegacyEvent;
+import io.murmur.hierarchical.tree.spread.SpreadEvent;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
@@ -20,6 +19,7 @@ import io.murmur.schema.MurmurAttributes.HierarchyChange;
 import io.murmur.schema.MurmurAttributes.SubscriptionChange;
 import io.murmur.telemetry.vocabulary.SwarmVocabulary;
 import io.murmur.telemetry.vocabulary.TreeVocabulary;
+import io.murmur.voting.chain.DecisionEvent;
 
 /** Maps the events of the hierarchical kernel to {@link Cells}. */
 @SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted

@@ -1,12 +1,12 @@
 package io.murmur.telemetry.trace;
 
-import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.proof.Question;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.context.Context;

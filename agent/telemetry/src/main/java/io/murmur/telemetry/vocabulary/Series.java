@@ -1,10 +1,8 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.hierarchical.election.ElectionRejection;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
-import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.tree.election.ElectionRejection;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Status;
@@ -26,6 +24,8 @@ import io.murmur.schema.MurmurAttributes.QuestionState;
 import io.murmur.schema.MurmurAttributes.StateMergeOutcome;
 import io.murmur.schema.MurmurAttributes.SubscriptionChange;
 import io.murmur.schema.MurmurAttributes.TraceContextOutcome;
+import io.murmur.voting.agreement.QuestionOutcome;
+import io.murmur.voting.chain.DecisionEvent;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.hierarchical.facts.FactEvent;
-import io.murmur.hierarchical.gather.GatherEvent;
-import io.murmur.hierarchical.group.TopEvent;
-import io.murmur.hierarchical.index.IndexEvent;
-import io.murmur.hierarchical.legacy.LegacyEvent;
-import io.murmur.hierarchical.values.OwnersGone;
+import io.murmur.hierarchical.query.facts.FactEvent;
+import io.murmur.hierarchical.query.gather.GatherEvent;
+import io.murmur.hierarchical.query.index.IndexEvent;
+import io.murmur.hierarchical.query.values.OwnersGone;
+import io.murmur.hierarchical.tree.group.TopEvent;
+import io.murmur.hierarchical.tree.legacy.LegacyEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.schema.MurmurAttributes;

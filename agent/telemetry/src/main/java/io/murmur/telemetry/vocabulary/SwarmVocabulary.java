@@ -1,11 +1,11 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.hierarchical.gather.Gathered;
-import io.murmur.hierarchical.gather.query.GatherQuery;
-import io.murmur.hierarchical.group.TopEvent;
-import io.murmur.hierarchical.index.IndexEvent;
-import io.murmur.hierarchical.index.LookupStatus;
-import io.murmur.hierarchical.legacy.LegacyEvidence;
+import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.hierarchical.query.gather.question.GatherQuery;
+import io.murmur.hierarchical.query.index.IndexEvent;
+import io.murmur.hierarchical.query.index.LookupStatus;
+import io.murmur.hierarchical.tree.group.TopEvent;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
 import io.murmur.schema.MurmurAttributes.GatherKind;
 import io.murmur.schema.MurmurAttributes.GatherOutcome;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;

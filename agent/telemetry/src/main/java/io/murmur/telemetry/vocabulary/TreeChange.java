@@ -1,8 +1,8 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.spread.SpreadEvent;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.spread.SpreadEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.ChangeType;

@@ -1,13 +1,13 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.hierarchical.election.ElectionEvent;
-import io.murmur.hierarchical.group.TreeEvent;
-import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
 import io.murmur.schema.MurmurAttributes.ElectionStep;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;
 import io.murmur.schema.MurmurAttributes.LeaderResignationReason;
+import io.murmur.voting.agreement.QuestionOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the enums and events of the hierarchical kernel to the registry's attribute values. */

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.election.ElectionState;
-import io.murmur.hierarchical.tree.KnownTree;
-import io.murmur.hierarchical.tree.Summary;
-import io.murmur.hierarchical.wire.Ids;
+import io.murmur.hierarchical.tree.election.ElectionState;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.admission.AdmissionDocuments.AdmissionDocument;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.AdmissionDocument;
 import java.util.List;
 
 /** The part of {@code murmur doctor} that shows whether a swarm can require passports. */

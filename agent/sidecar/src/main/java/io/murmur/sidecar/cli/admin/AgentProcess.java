@@ -2,17 +2,17 @@ package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.admin.OperationException;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputException;
-import io.murmur.sidecar.feature.Feature;
-import io.murmur.sidecar.http.ApiServer;
-import io.murmur.sidecar.log.Console;
-import io.murmur.sidecar.log.SwarmLog;
+import io.murmur.sidecar.feature.admin.OperationException;
+import io.murmur.sidecar.feature.log.Console;
+import io.murmur.sidecar.feature.log.SwarmLog;
+import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.run.Supervisor;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.store.StoreException;
+import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
  * exits.
  */
 final class AgentProcess {
-    private static final Logger LOG = System.getLogger(AgentProcess.class.getName());
+    private static final Logger LOG = System.getLogger("io.murmur.sidecar.cli.admin.AgentProcess");
 
     /** How long a shutdown waits for a start that is still in progress. */
     private static final long START_TIMEOUT_SECONDS = 10;

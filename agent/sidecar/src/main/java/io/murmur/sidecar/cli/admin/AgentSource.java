@@ -2,11 +2,11 @@ package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
 import io.murmur.config.text.ConfigException;
-import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.log.Console;
-import io.murmur.sidecar.security.KeyFile;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.feature.admin.ConfigSource;
+import io.murmur.sidecar.feature.log.Console;
+import io.murmur.sidecar.trust.security.KeyFile;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

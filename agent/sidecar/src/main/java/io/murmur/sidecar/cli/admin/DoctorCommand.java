@@ -2,13 +2,13 @@ package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
-import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
-import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.swarm.MemberDocuments.SwarmDocument;
+import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

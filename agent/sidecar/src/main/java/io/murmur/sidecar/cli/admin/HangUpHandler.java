@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.process.SignalHandlers;
+import io.murmur.sidecar.os.process.SignalHandlers;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,9 +3,9 @@ package io.murmur.sidecar.cli.admin;
 import io.murmur.config.Config;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
-import io.murmur.sidecar.security.KeyFile;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.security.SecretFile;
+import io.murmur.sidecar.trust.security.KeyFile;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.FileAlreadyExistsException;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads the swarm's keys from the configuration, a key file or the development key. */
 public final class Keys {
-    private static final Logger LOG = System.getLogger(Keys.class.getName());
+    private static final Logger LOG = System.getLogger("io.murmur.sidecar.cli.admin.Keys");
 
     private Keys() {}
 

@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.admin.OperationDocuments.KeyHolderDocument;
-import io.murmur.sidecar.admin.OperationDocuments.KeyPermitDocument;
-import io.murmur.sidecar.admin.OperationDocuments.KeySetDocument;
-import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.feature.admin.OperationDocuments.KeyHolderDocument;
+import io.murmur.sidecar.feature.admin.OperationDocuments.KeyPermitDocument;
+import io.murmur.sidecar.feature.admin.OperationDocuments.KeySetDocument;
+import io.murmur.sidecar.feature.admin.OperationDocuments.KeysDocument;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.admin.OperationDocuments.ReloadDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.feature.admin.OperationDocuments.ReloadDocument;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 

@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
-import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.swarm.MemberDocuments.LegacyDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.SwarmDocument;
+import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.LegacyDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.text.TextFile;
-import io.murmur.sidecar.access.AccessRole;
-import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
+import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.sidecar.trust.access.Tokens;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

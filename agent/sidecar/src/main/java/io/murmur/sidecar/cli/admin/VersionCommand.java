@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

@@ -3,10 +3,10 @@ package io.murmur.sidecar.cli.admin;
 import io.murmur.config.Sockets;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.sidecar.security.Envelope;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.security.OwnerKey;
-import io.murmur.sidecar.transport.EventLoops;
+import io.murmur.sidecar.os.transport.EventLoops;
+import io.murmur.sidecar.trust.security.Envelope;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.security.SecureRandom;
 import java.util.List;
 

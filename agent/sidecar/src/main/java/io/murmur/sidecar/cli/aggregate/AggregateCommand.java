@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.aggregate;
 
-import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDefinitionDocument;
-import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDocument;
-import io.murmur.sidecar.aggregate.AggregateDocuments.AggregatesDocument;
-import io.murmur.sidecar.aggregate.AggregateProofCheck;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDefinitionDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregatesDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateProofCheck;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.aggregate;
 
-import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDocument;
-import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateFiguresDocument;
-import io.murmur.sidecar.aggregate.AggregateProofCheck.Finding;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateFiguresDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateProofCheck.Finding;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.aggregate;
 
-import io.murmur.sidecar.aggregate.AggregateDocuments.ReportedValuesDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.ReportedValuesDocument;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.aggregate;
 
-import io.murmur.sidecar.aggregate.AggregateDocuments.AggregateDocument;
-import io.murmur.sidecar.aggregate.AggregateProofCheck;
-import io.murmur.sidecar.aggregate.AggregateProofCheck.Finding;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
-import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateProofCheck;
+import io.murmur.sidecar.feature.aggregate.AggregateProofCheck.Finding;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.config.text.TextFile;
-import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.api.http.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;

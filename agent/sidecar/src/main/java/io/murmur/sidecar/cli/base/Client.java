@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.cli.base.ApiTransport.Request;
 import io.murmur.sidecar.cli.base.ApiTransport.Response;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.http.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.api.http.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 

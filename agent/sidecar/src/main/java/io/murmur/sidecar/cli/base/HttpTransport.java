@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.sidecar.access.TrustedCertificates;
+import io.murmur.sidecar.trust.access.TrustedCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

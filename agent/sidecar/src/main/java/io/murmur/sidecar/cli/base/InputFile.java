@@ -2,8 +2,8 @@ package io.murmur.sidecar.cli.base;
 
 import io.murmur.config.text.EncodingException;
 import io.murmur.config.text.TextFile;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.http.JsonException;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.JsonException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.config.text.ControlCharacters;
-import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.api.http.Encodings;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.cli.event;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.AgentFilter;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.event.EventDocuments.EventDocument;
-import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.feature.event.EventDocuments.EventDocument;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
-import io.murmur.sidecar.event.EventDocuments.QueryDocument;
+import io.murmur.sidecar.feature.event.EventDocuments.QueryDocument;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

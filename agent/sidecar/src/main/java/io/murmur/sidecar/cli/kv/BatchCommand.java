@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.kv.BatchDocuments.ChangesDocument;
-import io.murmur.sidecar.kv.BatchDocuments.WantedChange;
-import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
+import io.murmur.sidecar.feature.kv.BatchDocuments.ChangesDocument;
+import io.murmur.sidecar.feature.kv.BatchDocuments.WantedChange;
+import io.murmur.sidecar.feature.kv.BatchDocuments.WrittenDocument;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.ConvergenceDocument;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
-import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

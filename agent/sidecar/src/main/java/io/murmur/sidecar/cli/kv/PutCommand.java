@@ -4,7 +4,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
-import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;

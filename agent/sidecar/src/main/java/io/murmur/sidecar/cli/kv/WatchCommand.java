@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.EventStream;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

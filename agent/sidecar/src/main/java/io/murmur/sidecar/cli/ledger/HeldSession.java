@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
+import io.murmur.sidecar.feature.ledger.LockDocuments.SessionDocument;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executors;

@@ -1,16 +1,16 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
-import io.murmur.sidecar.http.Encodings;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
-import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
-import io.murmur.sidecar.ledger.LedgerDocuments.StepDocument;
-import io.murmur.sidecar.ledger.LedgerDocuments.TransactionDocument;
-import io.murmur.sidecar.ledger.LedgerDocuments.TransactionResultDocument;
+import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeysDocument;
+import io.murmur.sidecar.feature.ledger.LedgerDocuments.StepDocument;
+import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionDocument;
+import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionResultDocument;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli.ledger;
 
 import io.murmur.config.ConfigDuration;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
-import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
+import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.feature.watch.WatchDocuments.ResetDocument;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

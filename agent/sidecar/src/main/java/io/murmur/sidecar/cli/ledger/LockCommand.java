@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
-import io.murmur.sidecar.process.ChildProcess;
-import io.murmur.sidecar.process.JobControl;
-import io.murmur.sidecar.process.PosixSignal;
-import io.murmur.sidecar.process.SignalQueue;
-import io.murmur.sidecar.process.Watchdog;
+import io.murmur.sidecar.feature.ledger.LockDocuments.PermitDocument;
+import io.murmur.sidecar.os.process.ChildProcess;
+import io.murmur.sidecar.os.process.JobControl;
+import io.murmur.sidecar.os.process.PosixSignal;
+import io.murmur.sidecar.os.process.SignalQueue;
+import io.murmur.sidecar.os.process.Watchdog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

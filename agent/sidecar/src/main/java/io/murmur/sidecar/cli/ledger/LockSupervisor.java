@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.ledger;
 
-import io.murmur.sidecar.process.ChildProcess;
-import io.murmur.sidecar.process.JobControl;
-import io.murmur.sidecar.process.PosixSignal;
-import io.murmur.sidecar.process.ProcessGroup;
-import io.murmur.sidecar.process.SignalQueue;
-import io.murmur.sidecar.process.Watchdog;
+import io.murmur.sidecar.os.process.ChildProcess;
+import io.murmur.sidecar.os.process.JobControl;
+import io.murmur.sidecar.os.process.PosixSignal;
+import io.murmur.sidecar.os.process.ProcessGroup;
+import io.murmur.sidecar.os.process.SignalQueue;
+import io.murmur.sidecar.os.process.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -1,16 +1,16 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
-import io.murmur.sidecar.ledger.LockDocuments.LocksDocument;
-import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
-import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
+import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
+import io.murmur.sidecar.feature.ledger.LockDocuments.LocksDocument;
+import io.murmur.sidecar.feature.ledger.LockDocuments.PermitDocument;
+import io.murmur.sidecar.feature.watch.WatchDocuments.ResetDocument;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.cli.merging;
 
-import io.murmur.hierarchical.merging.counter.Counter;
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.counter.Counter;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.merging.CounterDocuments.AddedDocument;
-import io.murmur.sidecar.merging.CounterDocuments.AdditionDocument;
-import io.murmur.sidecar.merging.CounterDocuments.CounterDocument;
+import io.murmur.sidecar.feature.merging.CounterDocuments.AddedDocument;
+import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
+import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.merging;
 
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.merging.MergingDocuments.ExtremeDocument;
-import io.murmur.sidecar.merging.MergingDocuments.OfferDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.ExtremeDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.OfferDocument;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

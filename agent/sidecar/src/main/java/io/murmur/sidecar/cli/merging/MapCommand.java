@@ -1,16 +1,16 @@
 package io.murmur.sidecar.cli.merging;
 
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.merging.MergingDocuments.ConcurrentValueDocument;
-import io.murmur.sidecar.merging.MergingDocuments.FieldChangeDocument;
-import io.murmur.sidecar.merging.MergingDocuments.FieldDocument;
-import io.murmur.sidecar.merging.MergingDocuments.MapDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.ConcurrentValueDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.FieldChangeDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.FieldDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.MapDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.murmur.sidecar.cli.merging;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.merging.MergingDocuments.ValueNamesDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.ValueNamesDocument;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

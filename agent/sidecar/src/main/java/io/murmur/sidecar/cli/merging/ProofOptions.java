@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.merging;
 
-import io.murmur.hierarchical.merging.part.Part;
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -9,8 +9,8 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
-import io.murmur.sidecar.security.ProofCheck;
+import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.trust.security.ProofCheck;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli.merging;
 
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.merging.MergingDocuments.ElementChangeDocument;
-import io.murmur.sidecar.merging.MergingDocuments.ElementDocument;
-import io.murmur.sidecar.merging.MergingDocuments.SetDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.ElementChangeDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.ElementDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.SetDocument;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.merging;
 
-import io.murmur.hierarchical.merging.part.ValueKind;
+import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import java.util.Objects;

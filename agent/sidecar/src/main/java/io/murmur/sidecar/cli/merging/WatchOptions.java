@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.merging;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.EventStream;
-import io.murmur.sidecar.http.Json;
 import java.io.IOException;
 import java.util.function.Function;
 import picocli.CommandLine.Option;

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.service;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.TagText;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.service.ServiceDocuments.TagsDocument;
+import io.murmur.sidecar.feature.service.ServiceDocuments.TagsDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

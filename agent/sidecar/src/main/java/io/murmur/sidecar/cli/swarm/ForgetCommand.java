@@ -1,13 +1,13 @@
 package io.murmur.sidecar.cli.swarm;
 
+import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
-import io.murmur.sidecar.gather.GatherParameters;
-import io.murmur.sidecar.swarm.MemberDocuments.LostDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.LostDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

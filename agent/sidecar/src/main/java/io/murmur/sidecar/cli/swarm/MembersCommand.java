@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.swarm;
 
+import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -7,10 +9,8 @@ import io.murmur.sidecar.cli.base.GatherOptions;
 import io.murmur.sidecar.cli.base.MemberPages;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.base.TagText;
-import io.murmur.sidecar.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.swarm;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.swarm.PatternDocuments.PatternDocument;
-import io.murmur.sidecar.swarm.PatternDocuments.PatternsDocument;
+import io.murmur.sidecar.feature.swarm.PatternDocuments.PatternDocument;
+import io.murmur.sidecar.feature.swarm.PatternDocuments.PatternsDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.swarm;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
-import io.murmur.sidecar.swarm.TreeDocuments.NodeDocument;
-import io.murmur.sidecar.swarm.TreeDocuments.SummaryDocument;
-import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.GroupDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.NodeDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.SummaryDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

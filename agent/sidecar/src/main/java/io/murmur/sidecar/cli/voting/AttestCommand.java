@@ -1,18 +1,18 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.hierarchical.voting.agreement.VoterSet;
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.sidecar.authority.Authority;
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.authority.SwarmFileException;
-import io.murmur.sidecar.authority.VoterKey;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.authority.VoterKey;
+import io.murmur.voting.agreement.VoterSet;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.EpochVoter;
+import io.murmur.voting.epoch.SignedEpoch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

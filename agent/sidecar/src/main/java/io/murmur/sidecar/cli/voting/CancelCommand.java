@@ -2,7 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

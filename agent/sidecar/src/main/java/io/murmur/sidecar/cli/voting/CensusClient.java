@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.census.CensusDocuments.CensusDocument;
-import io.murmur.sidecar.census.CensusDocuments.CensusesDocument;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
+import io.murmur.sidecar.feature.census.CensusDocuments.CensusDocument;
+import io.murmur.sidecar.feature.census.CensusDocuments.CensusesDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.CertificateDocument;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.census.CensusDocuments.CensusDocument;
-import io.murmur.sidecar.census.CensusDocuments.CensusesDocument;
-import io.murmur.sidecar.census.CensusDocuments.RollDocument;
-import io.murmur.sidecar.census.CensusDocuments.RollRequestDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
+import io.murmur.sidecar.feature.census.CensusDocuments.CensusDocument;
+import io.murmur.sidecar.feature.census.CensusDocuments.CensusesDocument;
+import io.murmur.sidecar.feature.census.CensusDocuments.RollDocument;
+import io.murmur.sidecar.feature.census.CensusDocuments.RollRequestDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.hierarchical.census.proof.CensusCertificate;
-import io.murmur.hierarchical.census.proof.Roll;
-import io.murmur.hierarchical.census.proof.RollHeader;
-import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Display;
-import io.murmur.sidecar.roll.RollFile;
-import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.roll.RollFile;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.census.proof.CensusCertificate;
+import io.murmur.voting.census.proof.Roll;
+import io.murmur.voting.census.proof.RollHeader;
+import io.murmur.voting.proof.Question;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.config.ConfigDuration;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
@@ -8,12 +9,11 @@ import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
-import io.murmur.sidecar.voting.PostQuantumDocuments.CountersignaturesDocument;
-import io.murmur.sidecar.voting.PostQuantumDocuments.CountersignerDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.CertificateDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionsDocument;
+import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignaturesDocument;
+import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignerDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

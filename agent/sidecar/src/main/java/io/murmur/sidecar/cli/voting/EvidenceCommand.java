@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.OutputFile;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.EvidenceDocument;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

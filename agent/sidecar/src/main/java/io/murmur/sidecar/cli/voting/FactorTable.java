@@ -2,9 +2,9 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.voting.DecisionDocuments.VoterDocument;
-import io.murmur.sidecar.voting.FactorDocuments.FactorRuleDocument;
-import io.murmur.sidecar.voting.FactorDocuments.FactorScoreDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
+import io.murmur.sidecar.feature.voting.FactorDocuments.FactorRuleDocument;
+import io.murmur.sidecar.feature.voting.FactorDocuments.FactorScoreDocument;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

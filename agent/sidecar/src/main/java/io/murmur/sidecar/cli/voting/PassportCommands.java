@@ -1,16 +1,16 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.sidecar.authority.Authority;
-import io.murmur.sidecar.authority.Credential;
-import io.murmur.sidecar.authority.PassportRequest;
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.gather.GatherParameters;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.PassportRequest;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.gather.GatherParameters;
-import io.murmur.sidecar.http.Encodings;
+import io.murmur.sidecar.api.gather.GatherParameters;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.trust.authority.SwarmFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.AskDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.AskDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

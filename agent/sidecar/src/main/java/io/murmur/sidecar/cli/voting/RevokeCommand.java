@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.hierarchical.voting.epoch.Revocation;
-import io.murmur.sidecar.admission.AdmissionDocuments.RevocationDocument;
-import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
-import io.murmur.sidecar.gather.GatherParameters;
-import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.voting.epoch.Revocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.bls.Bls;
-import io.murmur.hierarchical.census.proof.RollHeader;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.authority.RollRequest;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.roll.RollFile;
-import io.murmur.sidecar.roll.RollRow;
-import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.trust.authority.RollRequest;
+import io.murmur.sidecar.trust.roll.RollFile;
+import io.murmur.sidecar.trust.roll.RollRow;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.voting.census.proof.RollHeader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

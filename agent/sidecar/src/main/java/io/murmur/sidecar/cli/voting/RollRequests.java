@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.authority.RollRequest;
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.trust.authority.RollRequest;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.AnswerDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.AnswerDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,17 +1,17 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.VoterChangeDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.VoterDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
-import io.murmur.sidecar.voting.FactorDocuments.SupportDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.TrailDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterChangeDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.feature.voting.FactorDocuments.SupportDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

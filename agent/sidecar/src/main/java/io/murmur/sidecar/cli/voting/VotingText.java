@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.Display;
-import io.murmur.sidecar.voting.DecisionDocuments.ChoiceDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
-import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.ChoiceDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,17 +1,17 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Passport;
-import io.murmur.hierarchical.voting.epoch.Support;
-import io.murmur.hierarchical.voting.epoch.WeightRule;
-import io.murmur.hierarchical.voting.factor.FactorRule;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.authority.SwarmFile;
-import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.Passport;
+import io.murmur.voting.epoch.Support;
+import io.murmur.voting.epoch.WeightRule;
+import io.murmur.voting.factor.FactorRule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

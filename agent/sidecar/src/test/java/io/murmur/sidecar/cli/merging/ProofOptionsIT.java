@@ -2,10 +2,10 @@ package io.murmur.sidecar.cli.merging;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Json;
-import io.murmur.sidecar.http.Requests;
-import io.murmur.sidecar.merging.MergingDocuments.FieldDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.FieldDocument;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.sidecar.authority.Delegation;
-import io.murmur.sidecar.authority.PassportRequest;
-import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.PassportRequest;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,23 +1,23 @@
 package io.murmur.sidecar.cli.voting;
 
-import static io.murmur.sidecar.roll.TestRoll.AUTHORITY;
-import static io.murmur.sidecar.roll.TestRoll.assertContains;
+import static io.murmur.sidecar.trust.roll.TestRoll.AUTHORITY;
+import static io.murmur.sidecar.trust.roll.TestRoll.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.murmur.hierarchical.census.proof.CensusCertificate;
-import io.murmur.hierarchical.census.proof.Roll;
-import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.authority.RollRequest;
-import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.cli.base.Display;
-import io.murmur.sidecar.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.roll.RollFile;
-import io.murmur.sidecar.roll.TestRoll;
-import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.trust.authority.RollRequest;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.roll.RollFile;
+import io.murmur.sidecar.trust.roll.TestRoll;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.census.proof.CensusCertificate;
+import io.murmur.voting.census.proof.Roll;
+import io.murmur.voting.epoch.SignatureCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

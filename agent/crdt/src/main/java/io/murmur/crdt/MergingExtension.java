@@ -1,0 +1,65 @@
+package io.murmur.crdt;
+
+import io.murmur.crdt.counter.Counter;
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.PartKey;
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.state.Entry;
+import org.jspecify.annotations.Nullable;
+
+/** A protocol extension that keeps values that merge. They work alike in a flat swarm and in a tree. */
+public abstract class MergingExtension implements Extension {
+    protected final AgentContext local;
+
+    /** Null until the agent meets a value that merges. */
+    private @Nullable MergingValues merging;
+
+    protected MergingExtension(AgentContext local) {
+        this.local = local;
+    }
+
+    /** Returns the agent's values that merge, creating the component if necessary. */
+    public final MergingValues merging() {
+        if (merging == null) {
+            merging = new MergingValues(local);
+        }
+        return merging;
+    }
+
+    /** Returns the index of the parts in the agent's state, or null if the agent has never had one. */
+    public final @Nullable Parts parts() {
+        return merging == null ? null : merging.parts();
+    }
+
+    @Override
+    public final void onSettled(long settledMillis, long retentionMillis) {
+        if (merging != null) {
+            merging.onSettled(settledMillis, retentionMillis);
+        }
+    }
+
+    @Override
+    public final boolean isObsolete(Entry entry) {
+        Part part = merging == null ? null : Part.read(entry);
+        return part != null
+                && part.kind() == ValueKind.COUNTER
+                && Counter.read(merging().parts(), part.name()).ignores(part);
+    }
+
+    @Override
+    public void leave() {
+        if (merging != null) {
+            merging.leave();
+        }
+    }
+
+    /** Must be called for every entry that is applied, or restored at the start. */
+    protected final void onPossiblePart(Entry entry) {
+        if (PartKey.isPart(entry)) {
+            merging().onPart(entry);
+        }
+    }
+}

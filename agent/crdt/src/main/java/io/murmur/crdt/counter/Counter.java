@@ -1,0 +1,101 @@
+package io.murmur.crdt.counter;
+
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A counter in one state: its greatest base, plus the shares that this base does not cover. */
+public final class Counter {
+    private final List<Part> parts = new ArrayList<>();
+    private final List<Share> shares = new ArrayList<>();
+    private final List<Part> obsolete = new ArrayList<>();
+    private Base base = Base.NONE;
+    private long foldedMillis;
+    private Total total = Total.ZERO;
+
+    private Counter(List<Part> all) {
+        for (Part part : all) {
+            Base candidate = Base.read(part);
+            if (candidate != null && candidate.compareTo(base) > 0) {
+                base = candidate;
+                foldedMillis = Version.millis(part.entry().version());
+            }
+        }
+        all.forEach(this::include);
+    }
+
+    /** Reads a counter. One that has no parts has the value 0. */
+    public static Counter read(Parts parts, String name) {
+        return new Counter(parts.all(ValueKind.COUNTER, name));
+    }
+
+    /** Reads a counter from parts that another agent has presented. Each key counts once. */
+    public static Counter of(List<Part> parts) {
+        Map<Bytes, Part> distinct = new LinkedHashMap<>();
+        parts.forEach(part -> distinct.putIfAbsent(part.element(), part));
+        return new Counter(List.copyOf(distinct.values()));
+    }
+
+    private void include(Part part) {
+        Share share = Share.read(part);
+        Base folded = share == null ? Base.read(part) : null;
+        if (share != null && !base.covers(share)) {
+            shares.add(share);
+            parts.add(part);
+            total = total.plus(share.total());
+        } else if (base.equals(folded)) {
+            parts.add(part);
+            total = total.plus(base.total());
+        } else if (share != null || folded != null) { // anything else may be of a later release
+            obsolete.add(part);
+        }
+    }
+
+    /** Returns whether a part is a share that the base covers, or a lesser base. */
+    public boolean ignores(Part part) {
+        Share share = Share.read(part);
+        Base folded = share == null ? Base.read(part) : null;
+        return share == null ? folded != null && folded.compareTo(base) < 0 : base.covers(share);
+    }
+
+    public Total total() {
+        return total;
+    }
+
+    /** Returns the parts that make up the total. */
+    public List<Part> parts() {
+        return Collections.unmodifiableList(parts);
+    }
+
+    /** Returns all parts. The obsolete ones come first, because they would count again without the base. */
+    public Stream<Part> inOrderOfDeletion() {
+        return Stream.concat(obsolete.stream(), parts.stream());
+    }
+
+    Base base() {
+        return base;
+    }
+
+    /** Returns when the base was written, in Unix milliseconds. */
+    long foldedMillis() {
+        return foldedMillis;
+    }
+
+    /** Returns the shares that the base does not cover. */
+    List<Share> shares() {
+        return shares;
+    }
+
+    /** Returns the lesser bases and the covered shares. */
+    List<Part> obsolete() {
+        return obsolete;
+    }
+}

@@ -1,0 +1,80 @@
+package io.murmur.crdt.counter;
+
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.ClockSkew;
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+
+/**
+ * Folds old shares into bases, and deletes what the bases cover. It acts only while the agent may collect tombstones,
+ * and only on shares as old as those tombstones. An addition is therefore as safe as a plain write.
+ *
+ * <p>Any agent may fold, and all compute the same base. Each waits for a random time first, so that few do.
+ */
+public final class CounterFolder {
+    /** The maximum number of writes in one gossip round. */
+    private static final int BATCH_MAX = 64;
+
+    /** The waits, and the age of a base before it replaces anything, are this fraction of the retention. */
+    private static final int STEPS = 8;
+
+    private static final long NOT_WAITING = Long.MIN_VALUE;
+
+    private final AgentContext local;
+    private long dueNanos = NOT_WAITING;
+
+    public CounterFolder(AgentContext local) {
+        this.local = local;
+    }
+
+    /** Returns whether it is this agent's turn to {@link #fold}. Called in each round in which it has settled. */
+    public boolean isDue(long retentionMillis) {
+        if (dueNanos == NOT_WAITING) {
+            dueNanos = local.nowNanos() + local.random().staggered(retentionMillis * 1_000_000 / STEPS);
+        }
+        ClockSkew skew = local.clockSkewOrNull();
+        return local.nowNanos() >= dueNanos && (skew == null || skew.skewNanos() == 0);
+    }
+
+    /**
+     * Queues the next batch of writes. The turn ends when nothing is left, so a rejected write is retried.
+     *
+     * @param settledMillis the time up to which this agent has every write
+     */
+    public void fold(Parts parts, long settledMillis, long retentionMillis) {
+        int writes = 0;
+        for (String name : parts.names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
+            Counter counter = Counter.read(parts, name);
+            // A reader that saw a deletion before the base would miss those additions.
+            if (counter.foldedMillis() + retentionMillis / STEPS <= local.nowMillis()) {
+                writes += delete(counter.obsolete(), BATCH_MAX - writes);
+            }
+            writes += writeBase(name, counter, settledMillis) ? 1 : 0;
+            if (writes >= BATCH_MAX) {
+                break;
+            }
+        }
+        dueNanos = writes == 0 ? NOT_WAITING : dueNanos;
+    }
+
+    private int delete(List<Part> obsolete, int max) {
+        List<Part> batch = obsolete.subList(0, Math.min(max, obsolete.size()));
+        batch.forEach(part -> local.write(Bytes.of(part.entry().keyBytes()), null));
+        return batch.size();
+    }
+
+    private boolean writeBase(String name, Counter counter, long settledMillis) {
+        Base next = counter.base();
+        for (Share share : counter.shares()) {
+            next = share.endMillis() <= settledMillis ? next.plus(share) : next;
+        }
+        boolean grown = !next.equals(counter.base());
+        if (grown) {
+            local.write(Bytes.of(next.key(name)), Bytes.NONE);
+        }
+        return grown;
+    }
+}

@@ -1,0 +1,87 @@
+package io.murmur.crdt.counter;
+
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The share that an agent is writing for one counter, and the counter's total at that agent. */
+final class OwnShare {
+    private final String name;
+
+    /** Includes the additions that are not written yet. Null until this run has added to the counter. */
+    private @Nullable Share share;
+
+    private long writtenNanos;
+
+    /** Identifies the parts that {@link #others} and {@link #base} were read from. */
+    private @Nullable Object revision;
+
+    private Total others = Total.ZERO;
+    private Base base = Base.NONE;
+
+    OwnShare(String name) {
+        this.name = name;
+    }
+
+    /**
+     * Reads the other parts of the counter again, if any part has changed.
+     *
+     * @param isWritten whether the state has had all additions of the share
+     */
+    @SuppressWarnings("ReferenceEquality") // a revision has only an identity
+    void refresh(Parts parts, boolean isWritten) {
+        Object current = parts.revision(ValueKind.COUNTER, name);
+        if (current == revision) {
+            return;
+        }
+        Counter counter = Counter.read(parts, name);
+        revision = current;
+        base = counter.base();
+        others = base.total();
+        boolean isStored = false;
+        for (Share stored : counter.shares()) {
+            boolean isOwn = share != null && stored.tag() == share.tag() && stored.writer() == share.writer();
+            isStored |= isOwn;
+            others = isOwn ? others : others.plus(stored.total());
+        }
+        if (isWritten && !isStored) {
+            share = null; // it was folded or deleted, and writing it again would bring its additions back
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    Total total() {
+        return share == null || base.covers(share) ? others : others.plus(share.total());
+    }
+
+    /** Returns the share to add to at a time, or null if a new one is needed. */
+    @Nullable
+    Share openAt(long millis) {
+        return share != null && millis < share.endMillis() && !base.covers(share) ? share : null;
+    }
+
+    /** Returns the end of a new share's period. It is beyond the base even if the clock has been set back. */
+    long nextEnd(long millis, long periodMillis) {
+        return (Math.max(millis, base.horizonMillis()) / periodMillis + 1) * periodMillis;
+    }
+
+    Share share() {
+        return Objects.requireNonNull(share);
+    }
+
+    void update(Share next) {
+        share = next;
+    }
+
+    void written(long nowNanos) {
+        writtenNanos = nowNanos;
+    }
+
+    long writtenNanos() {
+        return writtenNanos;
+    }
+}

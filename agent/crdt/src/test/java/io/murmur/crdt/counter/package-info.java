@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.crdt.counter;
+
+import org.jspecify.annotations.NullMarked;

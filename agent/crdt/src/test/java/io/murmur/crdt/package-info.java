@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.crdt;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package io.murmur.protocol.wire;
+
+/** The message families of the protocol extensions, identified by a message's first byte. */
+public final class Family {
+    /** Leader election. */
+    public static final int ELECTION = 1;
+    /** Multicast. */
+    public static final int SPREAD = 2;
+    /** Tree maintenance. */
+    public static final int TREE = 3;
+
+    /** Voting: ballots, and agreement on blocks of results. */
+    public static final int DECISION = 4;
+
+    /** Ballots, sums and receipts of a census. */
+    public static final int CENSUS = 11;
+
+    /** Gathers: requests down the tree, and their merged answers. */
+    public static final int GATHER = 5;
+
+    /** The service index: subscriptions to names and instances. */
+    public static final int INDEX = 6;
+
+    /** Lost groups, seats and the term of the swarm. */
+    public static final int TOP = 7;
+
+    /** Detection of agents of older releases. */
+    public static final int LEGACY = 8;
+
+    /** Probes of the owners of expiring keys, and samples of agents that can confirm a write. */
+    public static final int VALUES = 9;
+
+    /** Post-quantum countersignatures of decided blocks. */
+    public static final int COUNTERSIGNATURE = 12;
+
+    private Family() {}
+
+    /** Returns whether a family keeps the tree together. Leases expire and groups go missing if its messages wait. */
+    public static boolean isUrgent(int family) {
+        return family == ELECTION || family == TREE;
+    }
+
+    /** Returns whether any agent of the swarm may send messages of a family to any other. */
+    public static boolean isFromAnyAgent(int family) {
+        return family == GATHER || family == INDEX || family == CENSUS || family == VALUES;
+    }
+
+    /** Returns whether a datagram contains a message of any of these families. */
+    public static boolean isIn(DatagramReader datagram) {
+        return datagram.contains(DatagramLayout.EXTENSION);
+    }
+}

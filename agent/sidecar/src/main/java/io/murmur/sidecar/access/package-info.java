@@ -1,5 +1,0 @@
-/** API access control: roles, tokens, TLS certificates and the audit log. */
-@NullMarked
-package io.murmur.sidecar.access;
-
-import org.jspecify.annotations.NullMarked;

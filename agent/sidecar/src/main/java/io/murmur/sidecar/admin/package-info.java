@@ -1,5 +1,0 @@
-/** Administration of a running agent: health, version, configuration reload and key rotation. */
-@NullMarked
-package io.murmur.sidecar.admin;
-
-import org.jspecify.annotations.NullMarked;

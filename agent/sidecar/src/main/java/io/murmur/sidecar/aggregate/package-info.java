@@ -1,5 +1,0 @@
-/** The API for aggregates, and for the values that this agent reports. */
-@NullMarked
-package io.murmur.sidecar.aggregate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.murmur.sidecar.api.gather;
+
+import io.murmur.hierarchical.query.gather.Gather;
+import io.murmur.hierarchical.query.gather.question.PagedQuery;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Problem;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.OptionalLong;
+
+/** The parameters of routes that answer for the whole swarm. {@link GatherRequest#of} reads the first two. */
+public final class GatherParameters {
+    public static final Parameter GROUP = Parameter.flag(
+            "group", "Whether to answer for this agent's group only, from its own state. A flat swarm is one group.");
+    public static final Parameter WITHIN = Parameter.duration(
+            "within",
+            "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing.",
+            Duration.ofMillis(100),
+            Duration.ofNanos(Gather.WITHIN_NANOS_MAX),
+            GatherRequest.WITHIN_DEFAULT.toSeconds() + "s");
+    public static final Parameter LIMIT = new Parameter(
+            "limit",
+            false,
+            "The maximum number of items in a page. A page may be shorter although more follow.",
+            new Parameter.Range(1, PagedQuery.LIMIT_MAX),
+            Integer.toString(PagedQuery.LIMIT_MAX));
+    public static final Parameter AFTER = Parameter.AFTER;
+
+    private static final int ID_DIGITS = 16;
+
+    private GatherParameters() {}
+
+    /** Returns the cursor of pages that are ordered by agent id; 0 for the first page. Throws if it is malformed. */
+    public static long afterId(ApiRequest request) throws ApiException {
+        String after = request.text(AFTER);
+        return after == null
+                ? 0
+                : id(after)
+                        .orElseThrow(() -> new ApiException(
+                                Problem.badRequest("after must be the `next` value of the previous page")));
+    }
+
+    /** Parses an agent's id, which has 16 hexadecimal digits. */
+    public static OptionalLong id(String text) {
+        return text.length() == ID_DIGITS && text.chars().allMatch(HexFormat::isHexDigit)
+                ? OptionalLong.of(HexFormat.fromHexDigitsToLong(text))
+                : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,239 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.host.write.Creation;
+import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.sidecar.trust.access.Caller;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An API request. It holds no buffers of the connection, so it may be retained. */
+public final class ApiRequest {
+    private static final int PARAMETERS_MAX = 64;
+
+    private final Caller caller;
+    private final String method;
+    private final String path;
+    private final Map<String, List<String>> parameters;
+    private final HttpHeaders headers;
+    private final byte[] body;
+    private final Creation creation;
+    private final @Nullable Route route;
+
+    private ApiRequest(
+            Caller caller,
+            String method,
+            String path,
+            Map<String, List<String>> parameters,
+            HttpHeaders headers,
+            byte[] body,
+            Creation creation,
+            @Nullable Route route) {
+        this.caller = caller;
+        this.method = method;
+        this.path = path;
+        this.parameters = parameters;
+        this.headers = headers;
+        this.body = body;
+        this.creation = creation;
+        this.route = route;
+    }
+
+    static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws ApiException {
+        byte[] body = ByteBufUtil.getBytes(request.content());
+        return new ApiRequest(
+                caller,
+                request.method().name(),
+                target.path(),
+                parameters(target.query()),
+                request.headers(),
+                body,
+                creation,
+                null);
+    }
+
+    private static Map<String, List<String>> parameters(@Nullable String query) throws ApiException {
+        if (query == null) {
+            return Map.of();
+        }
+        try {
+            return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, PARAMETERS_MAX, true).parameters();
+        } catch (IllegalArgumentException e) {
+            throw new ApiException(Problem.badRequest("malformed request target"));
+        }
+    }
+
+    /** Binds this request to its route, which locates the key in the path. */
+    ApiRequest withRoute(Route route) {
+        return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Throws a 401 or 403 problem unless the caller has this role. */
+    void requireRole(AccessRole needed) throws ApiException {
+        if (caller.role().includes(needed)) {
+            return;
+        }
+        throw new ApiException(
+                caller.role() == AccessRole.ANONYMOUS
+                        ? TokenAuthenticator.unauthorised(header(HttpHeaderNames.AUTHORIZATION))
+                        : Problem.of(
+                                ProblemKind.ROLE,
+                                "the request requires the role " + needed.label() + ", and " + caller.name() + " has "
+                                        + caller.role().label()));
+    }
+
+    String method() {
+        return method;
+    }
+
+    /** Returns the path, still percent-encoded. */
+    String path() {
+        return path;
+    }
+
+    public byte[] body() {
+        assert route == null || route.requestBody() != null
+                : route.path() + " must declare its body with reads or readsBytes";
+        return body;
+    }
+
+    /** Returns the trace context for an entry that this request writes. */
+    public Creation creation() {
+        return creation;
+    }
+
+    /** Returns a header, or null. Repeated headers are joined with commas (RFC 9110, section 5.3). */
+    @Nullable
+    public String header(CharSequence name) {
+        List<String> lines = headers.getAll(name);
+        return lines.isEmpty() ? null : String.join(", ", lines);
+    }
+
+    /** Returns whether the client prefers this type to JSON. */
+    public boolean accepts(String type) {
+        String accept = header(HttpHeaderNames.ACCEPT);
+        return accept != null && new Accept(accept).prefers(type, "application/json");
+    }
+
+    /** Rejects unknown query parameters, so that a misspelt one is not silently ignored. */
+    void rejectUnknownParameters(List<Parameter> known) throws ApiException {
+        List<String> names = known.stream()
+                .filter(parameter -> !parameter.header())
+                .map(Parameter::name)
+                .toList();
+        for (String given : parameters.keySet()) {
+            if (!names.contains(given)) {
+                String allowed = names.isEmpty() ? "none" : String.join(", ", names);
+                throw new ApiException(Problem.badRequest("unknown parameter \"" + given + "\"; allowed: " + allowed));
+            }
+        }
+    }
+
+    /** Returns the value of a parameter, or its default, or null if it has neither. */
+    @Nullable
+    public String text(Parameter parameter) {
+        String sent = sent(parameter);
+        return sent == null ? parameter.defaultValue() : sent;
+    }
+
+    /** Returns the value of a parameter, or null if the client did not send it. */
+    @Nullable
+    public String sent(Parameter parameter) {
+        List<String> values = parameters.get(parameter.name());
+        return values == null || values.isEmpty() ? null : values.getFirst();
+    }
+
+    /** Returns all values of a repeatable parameter. */
+    public List<String> all(Parameter parameter) {
+        return parameters.getOrDefault(parameter.name(), List.of());
+    }
+
+    /** Returns the value of an integer parameter. Throws if it is malformed or out of range. */
+    public int number(Parameter parameter) throws ApiException {
+        try {
+            int number = Integer.parseInt(String.valueOf(text(parameter)));
+            if (parameter.values() instanceof Parameter.Range(int min, int max) && number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // rejected below
+        }
+        throw parameter.invalid();
+    }
+
+    /** Returns the value of a {@link Parameter#duration} parameter, or its default. Throws if it is malformed or out of range. */
+    public Duration duration(Parameter parameter) throws ApiException {
+        return parameter.parseDuration(String.valueOf(text(parameter)));
+    }
+
+    /** Returns the value of an enumerated parameter. Throws if it is not one of the options. */
+    public String choice(Parameter parameter) throws ApiException {
+        String text = String.valueOf(text(parameter));
+        if (parameter.values() instanceof Parameter.Choice(List<String> options) && options.contains(text)) {
+            return text;
+        }
+        throw parameter.invalid();
+    }
+
+    /** Returns the {@code scope} parameter, which defaults to the swarm. */
+    public Scope scope() throws ApiException {
+        return Scope.valueOf(choice(Parameter.SCOPE).toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the percent-decoded path parameter, or the first of two. It may contain unescaped slashes. */
+    public byte[] key() throws ApiException {
+        String keys = keys();
+        String infix = route == null ? "" : route.infix();
+        return percentDecoded(infix.isEmpty() ? keys : keys.substring(0, keys.indexOf(infix)));
+    }
+
+    /** Returns the second of two path parameters, percent-decoded. */
+    public byte[] secondKey() throws ApiException {
+        String keys = keys();
+        String infix = route == null ? "" : route.infix();
+        return percentDecoded(keys.substring(keys.indexOf(infix) + infix.length()));
+    }
+
+    /** Returns the path from the start of its first parameter to the end of its last. */
+    private String keys() {
+        int start = route == null ? 0 : route.prefix().length();
+        int suffix =
+                route == null || start == path.length() ? 0 : route.suffix().length();
+        return path.substring(start, path.length() - suffix);
+    }
+
+    private static byte[] percentDecoded(String text) throws ApiException {
+        byte[] raw = text.getBytes(StandardCharsets.UTF_8);
+        ByteArrayOutputStream out = new ByteArrayOutputStream(raw.length);
+        for (int i = 0; i < raw.length; i++) {
+            if (raw[i] != '%') {
+                out.write(raw[i]);
+                continue;
+            }
+            boolean complete = i + 2 < raw.length;
+            int high = complete ? Character.digit(raw[i + 1], 16) : -1;
+            int low = complete ? Character.digit(raw[i + 2], 16) : -1;
+            if (high < 0 || low < 0) {
+                throw new ApiException(
+                        Problem.badRequest("a % in the path must be followed by two hexadecimal digits"));
+            }
+            out.write(high << 4 | low);
+            i += 2;
+        }
+        return out.toByteArray();
+    }
+}

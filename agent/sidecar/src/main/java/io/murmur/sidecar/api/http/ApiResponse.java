@@ -1,0 +1,111 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Version;
+import io.netty.channel.Channel;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An API response, before it is encoded as HTTP. */
+public final class ApiResponse {
+    private static final String PROBLEM = "application/problem+json";
+
+    final int status;
+    final String type;
+    final byte[] body;
+    /** Produces a streamed body; null if the body is complete. */
+    final @Nullable Stream stream;
+
+    final Map<String, String> headers = new LinkedHashMap<>();
+
+    /** The version of the entry that the request wrote, for the audit log; null if it wrote none. */
+    @Nullable
+    public String written;
+
+    /** The keys that a batch wrote, for the audit log; null for other requests. */
+    @Nullable
+    public List<String> keys;
+
+    private ApiResponse(int status, String type, byte[] body, @Nullable Stream stream) {
+        this.status = status;
+        this.type = type;
+        this.body = body;
+        this.stream = stream;
+    }
+
+    /** A response body that is written incrementally. */
+    @FunctionalInterface
+    public interface Stream {
+        /** Starts writing to a connection. Runs on its event loop. */
+        ChangeStream start(Channel channel);
+    }
+
+    public static ApiResponse json(int status, Object document) {
+        return new ApiResponse(status, "application/json", Json.bytes(document), null);
+    }
+
+    public static ApiResponse bytes(byte[] body) {
+        return new ApiResponse(200, "application/octet-stream", body, null);
+    }
+
+    static ApiResponse file(String type, byte[] body) {
+        return new ApiResponse(200, type, body, null);
+    }
+
+    static ApiResponse redirect(String address) {
+        return new ApiResponse(302, "", new byte[0], null).withHeader("Location", address);
+    }
+
+    public static ApiResponse noContent() {
+        return new ApiResponse(204, "", new byte[0], null);
+    }
+
+    public static ApiResponse stream(Stream stream) {
+        return new ApiResponse(200, "text/event-stream", new byte[0], stream);
+    }
+
+    /** Returns a response that streams bytes as they are produced. */
+    public static ApiResponse download(Stream stream) {
+        return new ApiResponse(200, "application/octet-stream", new byte[0], stream);
+    }
+
+    public static ApiResponse notModified() {
+        return new ApiResponse(304, "", new byte[0], null);
+    }
+
+    public static ApiResponse problem(Problem problem) {
+        ApiResponse response = new ApiResponse(problem.status(), PROBLEM, Json.bytes(problem), null);
+        if (problem.status() == 401 || problem.type().equals(ProblemKind.ROLE.type())) {
+            return response.withHeader("WWW-Authenticate", TokenAuthenticator.challenge(problem));
+        }
+        return switch (problem.status()) {
+            case 415 -> response.withHeader("Accept-Encoding", "identity");
+            case 429 -> response.withHeader("Retry-After", "1");
+            default -> response;
+        };
+    }
+
+    /** Returns whether this is a server error. The 503 health document of an agent that is not ready is not one. */
+    boolean isServerError() {
+        return status >= 500 && type.equals(PROBLEM);
+    }
+
+    /** Records for the audit log that the request wrote this entry. */
+    public ApiResponse wrote(Entry entry) {
+        written = Version.text(entry.version());
+        return this;
+    }
+
+    /** Records for the audit log that the request wrote these keys. */
+    public ApiResponse wrote(List<String> labels) {
+        keys = labels;
+        return this;
+    }
+
+    public ApiResponse withHeader(String name, String value) {
+        headers.put(name, value);
+        return this;
+    }
+}

@@ -1,0 +1,92 @@
+package io.murmur.sidecar.api.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Writes server-sent events to one connection, and a comment line as a heartbeat while it is idle. Runs on the
+ * connection's event loop.
+ */
+public final class EventStream {
+    private final Channel channel;
+    private boolean idle;
+    private long nextId;
+
+    public EventStream(Channel channel) {
+        this.channel = channel;
+    }
+
+    public Channel channel() {
+        return channel;
+    }
+
+    /** Starts the heartbeat, and runs {@code onClose} when the connection closes. */
+    public void start(long heartbeatNanos, Runnable onClose) {
+        var heartbeat = channel.eventLoop()
+                .scheduleAtFixedRate(this::heartbeat, heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
+        var _ = channel.closeFuture().addListener(closed -> {
+            onClose.run();
+            heartbeat.cancel(false);
+        });
+    }
+
+    /** Returns a thread-safe listener that runs {@code task} on the event loop. At most one run is queued at a time. */
+    public Runnable coalescing(Runnable task) {
+        AtomicBoolean queued = new AtomicBoolean();
+        return () -> {
+            if (queued.compareAndSet(false, true)) {
+                channel.eventLoop().execute(() -> {
+                    queued.set(false);
+                    task.run();
+                });
+            }
+        };
+    }
+
+    public boolean isWritable() {
+        return channel.isActive() && channel.isWritable();
+    }
+
+    public void send(String event, String id, String data) {
+        idle = false;
+        write("event: " + event + "\nid: " + id + "\ndata: " + data + "\n\n");
+    }
+
+    /** Sends an event of a stream that cannot be resumed, so that its id is only a sequence number. */
+    public void send(String event, Object document) {
+        send(event, Long.toString(nextId++), Json.text(document));
+    }
+
+    /** Sends the event that separates the initial state from changes. */
+    public void sendReady() {
+        send("ready", Long.toString(nextId++), "{}");
+    }
+
+    /** Ends the response and closes the connection. */
+    public void end() {
+        var _ = channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    public void flush() {
+        channel.flush();
+    }
+
+    private void heartbeat() {
+        if (idle && channel.isWritable()) {
+            write(": still here\n\n");
+            channel.flush();
+        }
+        idle = true;
+    }
+
+    private void write(String text) {
+        ByteBuf buffer = ByteBufUtil.writeUtf8(channel.alloc(), text);
+        var _ = channel.write(new DefaultHttpContent(buffer), channel.voidPromise());
+    }
+}

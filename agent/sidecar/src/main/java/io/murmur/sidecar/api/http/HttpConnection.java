@@ -1,0 +1,258 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.sidecar.api.http.ApiResponse.Stream;
+import io.murmur.sidecar.trust.access.Caller;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateEvent;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One client connection. Handles requests in order, until one of them starts a stream. */
+final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final int LINGER_SECONDS = 5;
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
+
+    /** Preallocated, because a request may fail for lack of memory. */
+    private static final ApiResponse FAILED = ApiResponse.problem(Problem.of(ProblemKind.INTERNAL, "see its log"));
+
+    private static volatile DateHeader lastDate = new DateHeader(0, "");
+
+    private final ServerContext server;
+    private final RequestAssembler assembler;
+    private @Nullable ChangeStream watch;
+    private boolean responsePending;
+
+    /**
+     * The properties of a request that affect how its response is written.
+     *
+     * @param http10 whether the client uses HTTP/1.0
+     * @param keepAlive whether another request may follow
+     */
+    private record Exchange(boolean head, boolean http10, boolean keepAlive, Tracing tracing) {}
+
+    private record DateHeader(long second, String text) {}
+
+    HttpConnection(ServerContext server, RequestAssembler assembler) {
+        this.server = server;
+        this.assembler = assembler;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        context.fireChannelActive();
+        context.read();
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest http) {
+        Target target = Target.of(http.uri());
+        Tracing tracing = Tracing.start(server, http, target);
+        boolean valid =
+                http.decoderResult().isSuccess() && http.protocolVersion().majorVersion() == 1;
+        boolean keepAlive = valid && HttpUtil.isKeepAlive(http);
+        boolean http10 = http.protocolVersion().compareTo(HttpVersion.HTTP_1_1) < 0;
+        Exchange exchange = new Exchange(http.method().equals(HttpMethod.HEAD), http10, keepAlive, tracing);
+        responsePending = true;
+        try {
+            server.guard().check(http, target);
+            requireTls(context);
+            Caller caller = server.access().caller(http.headers());
+            ApiRequest request = ApiRequest.of(caller, http, target, tracing.creation());
+            start(context, request, exchange);
+        } catch (ApiException e) {
+            write(context, ApiResponse.problem(e.problem()), exchange);
+        } catch (RejectedExecutionException e) {
+            var _ = context.close();
+        } catch (RuntimeException e) {
+            logFailure(target.path(), e);
+            write(context, FAILED, exchange);
+        }
+    }
+
+    /** Rejects a plaintext request if the API has a certificate. */
+    private void requireTls(ChannelHandlerContext context) throws ApiException {
+        if (server.access().certificate() != null && context.pipeline().get(SslHandler.class) == null) {
+            throw new ApiException(Problem.of(ProblemKind.PLAIN, "use an https:// URL"));
+        }
+    }
+
+    private void start(ChannelHandlerContext context, ApiRequest request, Exchange exchange) {
+        // the audit log blocks, so it needs a thread
+        PendingResponse pending =
+                server.access().auditLog() == null ? server.routes().start(request) : null;
+        if (pending == null) {
+            server.threads()
+                    .execute(
+                            request,
+                            () -> handle(
+                                    context,
+                                    request,
+                                    exchange,
+                                    () -> server.routes().dispatch(request)));
+        } else {
+            server.threads()
+                    .await(pending, context.executor(), () -> handle(context, request, exchange, pending.completion()));
+        }
+    }
+
+    /** Runs the handler. Always writes a response, even after an error, because later requests wait for it. */
+    private void handle(
+            ChannelHandlerContext context, ApiRequest request, Exchange exchange, Supplier<ApiResponse> handler) {
+        ApiResponse[] response = {FAILED};
+        try {
+            response[0] = exchange.tracing.within(handler);
+        } catch (RuntimeException | Error e) {
+            logFailure(request.path(), e);
+        }
+        try {
+            AuditRecord.add(server.access().auditLog(), context.channel(), request, response[0]);
+        } catch (RuntimeException e) {
+            logFailure(request.path(), e);
+        } finally {
+            context.executor().execute(() -> write(context, response[0], exchange));
+        }
+    }
+
+    private static void logFailure(String path, Throwable cause) {
+        System.getLogger("io.murmur.sidecar.http.HttpConnection")
+                .log(System.Logger.Level.ERROR, "a request failed: " + path, cause);
+    }
+
+    private void write(ChannelHandlerContext context, ApiResponse response, Exchange exchange) {
+        responsePending = false;
+        if (response.stream != null && !exchange.head) {
+            watch(context, response, response.stream, exchange);
+            return;
+        }
+        exchange.tracing.end(response);
+        HttpResponse message = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1,
+                HttpResponseStatus.valueOf(response.status),
+                Unpooled.wrappedBuffer(response.body));
+        setHeaders(message, response);
+        boolean bodiless = response.status == HttpResponseStatus.NO_CONTENT.code()
+                || response.status == HttpResponseStatus.NOT_MODIFIED.code();
+        if (response.stream == null && !bodiless) {
+            message.headers().set(HttpHeaderNames.CONTENT_LENGTH, response.body.length);
+        }
+        if (!exchange.keepAlive) {
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        } else if (exchange.http10) {
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
+        }
+        ChannelFuture written = context.writeAndFlush(message);
+        var _ = written.addListener(done -> {
+            if (exchange.keepAlive) {
+                context.read();
+            } else {
+                lingerAndClose(context);
+            }
+        });
+    }
+
+    private static String date() {
+        long second = System.currentTimeMillis() / 1_000;
+        DateHeader date = lastDate;
+        if (date.second != second) {
+            date = new DateHeader(
+                    second, DATE.format(Instant.ofEpochSecond(second).atZone(ZoneOffset.UTC)));
+            lastDate = date;
+        }
+        return date.text;
+    }
+
+    private static void setHeaders(HttpResponse message, ApiResponse response) {
+        message.headers().set(HttpHeaderNames.DATE, date()).set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        if (!response.type.isEmpty()) {
+            message.headers().set(HttpHeaderNames.CONTENT_TYPE, response.type);
+        }
+        response.headers.forEach((name, value) -> message.headers().set(name, value));
+    }
+
+    /**
+     * Half-closes the connection and lingers. Closing while the peer is still writing causes a reset, which may discard
+     * the response (RFC 9112, section 9.6).
+     */
+    private void lingerAndClose(ChannelHandlerContext context) {
+        assembler.close(context);
+        SslHandler tls = context.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            var _ = tls.closeOutbound();
+        }
+        var _ = ((DuplexChannel) context.channel()).shutdownOutput();
+        var _ = context.executor().schedule(() -> close(context), LINGER_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static void close(ChannelHandlerContext context) {
+        var _ = context.close();
+    }
+
+    /** Starts a stream. The span ends here, because the length of a stream is not API latency. */
+    private void watch(ChannelHandlerContext context, ApiResponse response, Stream stream, Exchange exchange) {
+        try {
+            server.watchers().add(context.channel());
+        } catch (ApiException e) {
+            write(context, ApiResponse.problem(e.problem()), exchange);
+            return;
+        }
+        exchange.tracing.end(response);
+        HttpResponse message = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        setHeaders(message, response);
+        if (exchange.http10) {
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        } else {
+            HttpUtil.setTransferEncodingChunked(message, true);
+        }
+        var _ = context.write(message, context.voidPromise());
+        watch = stream.start(context.channel());
+        assembler.close(context);
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (watch != null) {
+            watch.drain();
+        }
+        context.fireChannelWritabilityChanged();
+    }
+
+    /** Closes an idle connection. While a response is pending, only checks that the client is still connected. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof IdleStateEvent) || watch != null) {
+            return;
+        }
+        if (responsePending) {
+            assembler.readAhead(context);
+        } else {
+            close(context);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        close(context);
+    }
+}

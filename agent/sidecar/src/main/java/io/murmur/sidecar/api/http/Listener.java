@@ -1,0 +1,127 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.config.HostPort;
+import io.murmur.config.Sockets;
+import io.murmur.sidecar.os.transport.EventLoops;
+import io.murmur.sidecar.trust.access.AccessRole;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Accepts connections on one address, with its own event loop. */
+final class Listener implements AutoCloseable {
+    /** Leaves file descriptors for the store and the agent's other sockets. */
+    private static final int CONNECTIONS_MAX = 1_024;
+
+    /** The maximum size of the request line, and of all headers together. */
+    static final int LINE_BYTES_MAX = 8_192;
+
+    /** An idle connection is closed after this time, unless a response is pending. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    private final EventLoopGroup loop;
+    private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final Channel channel;
+
+    /**
+     * Starts listening on a TCP address.
+     *
+     * @param setting the configuration key of the address, for error messages
+     * @throws IllegalArgumentException if the address cannot be bound
+     * @throws UnknownHostException if the host cannot be resolved
+     */
+    Listener(String setting, HostPort at, ServerContext server) throws UnknownHostException, InterruptedException {
+        this(setting, at, server, IDLE_TIMEOUT);
+    }
+
+    Listener(String setting, HostPort at, ServerContext server, Duration idleTimeout)
+            throws UnknownHostException, InterruptedException {
+        this(setting + ": cannot listen at " + at, NioServerSocketChannel.class, at.resolve(), server, idleTimeout);
+    }
+
+    /** Starts listening on a Unix socket. */
+    Listener(String setting, UnixDomainSocketAddress at, ServerContext server) throws InterruptedException {
+        this(setting + ": cannot listen at " + at, NioServerDomainSocketChannel.class, at, server, IDLE_TIMEOUT);
+    }
+
+    private Listener(
+            String failure,
+            Class<? extends ServerChannel> kind,
+            SocketAddress address,
+            ServerContext server,
+            Duration idleTimeout)
+            throws InterruptedException {
+        loop = EventLoops.of(Sockets.NIO, 1, "murmur-api");
+        ServerBootstrap bootstrap = new ServerBootstrap()
+                .group(loop)
+                .channel(kind)
+                .childOption(ChannelOption.AUTO_READ, false)
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel connection) {
+                        connections.add(connection);
+                        if (connections.size() > CONNECTIONS_MAX) {
+                            var _ = connection.close();
+                        }
+                        connect(connection.pipeline(), server, idleTimeout);
+                    }
+                });
+        ChannelFuture bound = bootstrap.bind(address).await();
+        if (!bound.isSuccess()) {
+            var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            throw new IllegalArgumentException(failure + ": " + bound.cause().getMessage(), bound.cause());
+        }
+        channel = bound.channel();
+    }
+
+    private static void connect(ChannelPipeline connection, ServerContext server, Duration idleTimeout) {
+        Access access = server.access();
+        RequestAssembler assembler = new RequestAssembler(
+                server.bodyBytesMax(),
+                server.bodies(),
+                head -> access.caller(head.headers()).role() == AccessRole.ANONYMOUS);
+        if (access.certificate() != null) {
+            connection.addLast(new OptionalSslHandler(access.certificate().context()));
+        }
+        connection
+                .addLast(new HttpServerCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
+                .addLast(assembler)
+                .addLast(new IdleStateHandler(true, 0, 0, idleTimeout.toMillis(), TimeUnit.MILLISECONDS))
+                .addLast(new HttpConnection(server, assembler));
+    }
+
+    /** Returns the address of the TCP socket. */
+    InetSocketAddress bound() {
+        return (InetSocketAddress) channel.localAddress();
+    }
+
+    void stopAccepting() {
+        channel.close().syncUninterruptibly();
+    }
+
+    @Override
+    public void close() {
+        stopAccepting();
+        connections.close().syncUninterruptibly();
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+}

@@ -1,0 +1,212 @@
+package io.murmur.sidecar.api.http;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/** The kinds of error response. Clients distinguish them by type, which never changes. */
+public enum ProblemKind {
+    BAD_REQUEST(
+            400,
+            "Invalid request",
+            "The request is not valid HTTP, lacks a single `Host` header, or has an unknown or invalid parameter."),
+    KEY_SIZE(400, "Invalid key length", "The key is empty, or longer than `limits.key`."),
+    PLAIN(400, "This API requires HTTPS", "`api.certificate` is set, and the request did not use TLS."),
+    TOKEN(401, "A token is required", "The request has no token, or one that is not in `api.tokens`."),
+    ROLE(
+            403,
+            "Insufficient role",
+            "The token's role is lower than [the request requires](../operate/access.md#tokens)."),
+    HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
+    KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
+    RESERVED(
+            403,
+            "The name is reserved",
+            "A name with `writers` starts with `murmur/`, or the key belongs to a value that merges or to an aggregate."),
+    NOT_A_VOTER(
+            403,
+            "The agent is not a voter",
+            "This agent is not in the voter set of the epoch, or not on the roll of the census."),
+    FORGED(403, "The authority did not sign this", "The signature was not made by `security.authority`."),
+    REACH(403, "Health check not allowed", "The service's check would run a program or contact another machine."),
+    ORIGIN(
+            403,
+            "Browser request not allowed",
+            "The request comes from a page of another site, or a page tries to write without a token."),
+    NOT_FOUND(404, "Not found", "The path, entry or member does not exist."),
+    FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
+    NO_AUTHORITY(404, "Voting is not configured", "`security.authority` is not set."),
+    NOT_AN_ISSUER(404, "The agent issues no passports", "`security.delegation` is not set, or its file is not valid."),
+    NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
+    NO_SESSION(
+            404, "The session has ended", "The session was closed or revoked, or has expired. Its holder must stop."),
+    METHOD(405, "Method not allowed", "`Allow` lists the methods that the path supports."),
+    WRONG_KIND(
+            409,
+            "The name has another kind",
+            "The name belongs to a value of another kind, such as a set or a counter."),
+    NOT_DEAD(409, "The member is not dead", "Only a dead member can be forgotten."),
+    NO_VOTERS(409, "There are no voters yet", "This agent has not received the first voter set."),
+    NOT_ATTESTED(
+            409,
+            "The voters' post-quantum keys are not attested",
+            "The agent knows no attestation from which it can prove this result."),
+    FOUNDED(409, "A different voter set exists", "The epoch does not follow the agent's current epoch."),
+    CLOSED(409, "The question has a result", "It accepts no more votes and cannot be cancelled."),
+    ANSWERED(
+            409,
+            "The agent has already answered",
+            "An agent votes once on each question, and responds once to each query."),
+    CENSUS(
+            409,
+            "The agent is not set up for a census",
+            "It lacks a valid `security.roll`, a `store.dataDir`, or the native library for BLS."),
+    CONFIGURATION(
+            409,
+            "Invalid configuration",
+            "The file, a variable or a key is invalid. The agent keeps its current configuration."),
+    FILE(409, "Defined in the configuration file", "A service that the file defines can only be changed there."),
+    KEY_FILE(
+            409,
+            "The agent cannot change its keys",
+            "The agent's keys are in its configuration rather than in a `security.keyFile`."),
+    CUT(
+            409,
+            "Agents would be cut off",
+            "The change would leave some live agents without a key in common with the others."),
+    PERMIT(
+            409,
+            "The change of keys has no valid permit",
+            "With an authority and `security.envelopeMin: 3`, only an agent with a permit changes the swarm's keys."),
+    ISSUER(
+            409,
+            "The agent is an issuer",
+            "Its revocation ends every passport that it issued or renewed, and needs `force`."),
+    AGGREGATE_KIND(
+            409, "Wrong kind of value", "The aggregate takes numbers and the request is about a text, or the reverse."),
+    HELD(409, "The lock is held", "Other sessions held all its permits until `wait` elapsed."),
+    IN_USE(409, "The ledger is in use", "A restore without `replace` requires a ledger without keys or sessions."),
+    COMPACTED(
+            410,
+            "The changes have been compacted",
+            "List the ledger's keys again, and watch from the returned `cursor`."),
+    QUERY_EXPIRED(
+            410, "The query has expired", "Its timeout has passed, or this agent delivered no query with this id."),
+    PRECONDITION(412, "Precondition failed", "`If-Match` or `If-None-Match` does not hold at this agent."),
+    BODY_SIZE(413, "The request body is too large", "The body is larger than `api.bodyMax`."),
+    VALUE_SIZE(413, "The value is too large", "The agent cannot store a value of this size."),
+    ADDRESS_SIZE(414, "The request line is too long", "The request line is longer than 8 KiB."),
+    CODING(415, "Content encoding is not supported", "The request has a `Content-Encoding`."),
+    BUSY(429, "The agent is busy", "Earlier writes or counts are still queued. Retry after `Retry-After`."),
+    BODIES(
+            429,
+            "Too many concurrent uploads",
+            "Large request bodies have exhausted their memory budget. Retry after `Retry-After`."),
+    EVENTS(429, "Too many events", "The agent's previous events are still spreading. Retry after `Retry-After`."),
+    QUESTIONS(429, "Too many open questions", "This agent has reached its limit of open questions."),
+    SERVICES(429, "Too many services", "The agent already has 64 services."),
+    OVERFLOW(409, "The counter would overflow", "The addition would take the counter beyond a signed 64-bit integer."),
+    ID_REUSED(409, "The id has been used", "The agent has counted an addition with this id and another amount."),
+    COUNTERS(
+            429,
+            "A limit of counters is reached",
+            "The swarm has 1,024 counters, or the counter has 16,384 writers in this period."),
+    ELEMENTS(429, "Too many elements", "The set or map already has 100,000 elements. Remove some first."),
+    AGGREGATES(429, "Too many aggregates", "The swarm already has 8 aggregates, or the agent reports 16 values."),
+    WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),
+    CONTENDED(
+            429,
+            "The ledger is busy",
+            "Too many requests are queued, or transactions locked a key until the deadline."),
+    HEADER_SIZE(431, "The request headers are too large", "The headers exceed 8 KiB in total."),
+    INTERNAL(500, "Internal error in the agent", "This is a bug in Murmur. The agent's log has details."),
+    CLOCK(503, "The agent's clock is wrong", "This agent's clock differs too much from those of the other agents."),
+    ELSEWHERE(503, "The value is unavailable", "No agent that has this large value responded."),
+    IDENTITY(503, "Another agent has this agent's identity", "This agent is silent until the other one stops."),
+    JOINING(
+            503,
+            "The agent has not joined its swarm",
+            "It has no state from the swarm yet. Retry, or use another agent."),
+    NOT_ADMITTED(
+            503,
+            "The swarm does not admit the agent",
+            "Its passport is missing, expired or revoked, so it accepts no writes."),
+    LEAVING(503, "The agent is leaving", "A leaving agent accepts no writes."),
+    NOT_RUNNING(503, "The agent is not responding", "The agent is overloaded or has stopped."),
+    UNCOUNTED(503, "The count is unavailable", "No leader that knows the number of agents responded."),
+    PARTIAL(
+            503,
+            "Part of the swarm did not respond",
+            "The member was not found, but it may be in a group that did not respond."),
+    NO_QUORUM(
+            503,
+            "The ledger is unavailable",
+            "No leader accepted the request before its deadline, a restore is in progress, or a restore cannot start because an agent is down or runs an older release. Nothing was changed."),
+    COUNTERSIGNATURES(
+            503,
+            "Too few countersignatures",
+            "No quorum of voters countersigned in time. The detail names those that are missing."),
+    OUTCOME_UNKNOWN(504, "The outcome is unknown", "The ledger may have applied the write, or may still apply it."),
+    COPIES(504, "Fewer copies than requested", "The write stays in effect and keeps spreading."),
+    VERSION(505, "HTTP version not supported", "The request is not HTTP/1.0 or HTTP/1.1."),
+    FULL(507, "Out of capacity", "The agent has reached its configured limits or its memory limit."),
+    NOT_SAVED(
+            507,
+            "The agent's disk is failing",
+            "The agent cannot write to its disk. With `store.sync: always` the write stays in effect, but a crash may lose it.");
+
+    /** The kinds that any route can return: the request is unreadable or not permitted, or the agent failed. */
+    static final Set<ProblemKind> COMMON = Set.copyOf(EnumSet.of(
+            BAD_REQUEST,
+            PLAIN,
+            TOKEN,
+            ROLE,
+            HOST,
+            ORIGIN,
+            METHOD,
+            BODY_SIZE,
+            ADDRESS_SIZE,
+            CODING,
+            BODIES,
+            HEADER_SIZE,
+            INTERNAL,
+            VERSION));
+
+    /** The kinds that a write of an entry can return. */
+    static final ProblemKind[] WRITING = {
+        KEY_SIZE,
+        VALUE_SIZE,
+        PRECONDITION,
+        BUSY,
+        CLOCK,
+        IDENTITY,
+        NOT_ADMITTED,
+        LEAVING,
+        NOT_RUNNING,
+        COPIES,
+        FULL,
+        NOT_SAVED
+    };
+
+    final int status;
+    /** The title of the problem document. */
+    final String title;
+    /** When the problem occurs, in Markdown for the manual. */
+    final String cause;
+
+    ProblemKind(int status, String title, String when) {
+        this.status = status;
+        this.title = title;
+        this.cause = when;
+    }
+
+    /** Returns the name in the manual, which is also the last part of the type. */
+    String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the type URI of the problem document. */
+    String type() {
+        return "urn:murmur:problem:" + label();
+    }
+}

@@ -1,0 +1,20 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.telemetry.RequestSignals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state that all connections of one listener share.
+ *
+ * @param bodies the memory budget for request bodies
+ * @param signals the request telemetry; null if telemetry is off
+ */
+record ServerContext(
+        RouteTable routes,
+        RequestGuard guard,
+        Access access,
+        int bodyBytesMax,
+        BodyBudget bodies,
+        Watchers watchers,
+        RequestThreads threads,
+        @Nullable RequestSignals signals) {}

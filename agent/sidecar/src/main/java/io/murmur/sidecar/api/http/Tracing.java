@@ -1,0 +1,51 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.sidecar.host.write.Creation;
+import io.murmur.telemetry.RequestSignals;
+import io.murmur.telemetry.RequestSignals.Request;
+import io.netty.handler.codec.http.HttpRequest;
+import io.opentelemetry.context.Scope;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The telemetry of one request. With telemetry off it does nothing and loads no telemetry classes.
+ *
+ * @param request null if telemetry is off
+ */
+record Tracing(@Nullable Request request) {
+    private static final Tracing NONE = new Tracing(null);
+
+    static Tracing start(ServerContext server, HttpRequest request, Target target) {
+        RequestSignals signals = server.signals();
+        return signals == null
+                ? NONE
+                : new Tracing(signals.start(
+                        request.method().name(),
+                        target.path(),
+                        target.query(),
+                        server.routes().template(target.path()),
+                        name -> request.headers().getAll(name)));
+    }
+
+    /** Returns the trace context for an entry that the request writes. */
+    Creation creation() {
+        return request == null ? Creation.UNTRACED : request::creation;
+    }
+
+    /** Runs the handler inside the request's span, so that its log lines are correlated. */
+    ApiResponse within(Supplier<ApiResponse> handler) {
+        if (request == null) {
+            return handler.get();
+        }
+        try (Scope _ = request.context().makeCurrent()) {
+            return handler.get();
+        }
+    }
+
+    void end(ApiResponse response) {
+        if (request != null) {
+            request.end(response.status, response.isServerError());
+        }
+    }
+}

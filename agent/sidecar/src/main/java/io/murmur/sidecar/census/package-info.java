@@ -1,5 +1,0 @@
-/** The HTTP API, the log lines and the health of censuses. */
-@NullMarked
-package io.murmur.sidecar.census;
-
-import org.jspecify.annotations.NullMarked;

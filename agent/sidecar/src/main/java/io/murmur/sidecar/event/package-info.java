@@ -1,5 +1,0 @@
-/** Application events, queries, and the handlers that run commands for them. */
-@NullMarked
-package io.murmur.sidecar.event;
-
-import org.jspecify.annotations.NullMarked;

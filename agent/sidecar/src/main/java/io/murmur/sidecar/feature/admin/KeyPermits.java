@@ -1,0 +1,85 @@
+package io.murmur.sidecar.feature.admin;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.feature.admin.OperationException.Reason;
+import io.murmur.sidecar.host.publish.PublishedIndex;
+import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.KeyPermit;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.Revocation;
+import io.murmur.voting.epoch.SignatureCheck;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which agents may change the swarm's keys. With an authority and proven senders, that takes a
+ * {@link KeyPermit}. Thread-safe.
+ */
+final class KeyPermits {
+    private final long self;
+    private final LongFunction<@Nullable Revocation> revocations;
+    private final SignatureCheck signatures = new VoteSignatures();
+    /** Null if every member may change the keys. */
+    private final @Nullable Bytes authority;
+
+    private volatile @Nullable KeyPermit own;
+
+    KeyPermits(Config.Security security, long self, LongFunction<@Nullable Revocation> revocations) {
+        this.self = self;
+        this.revocations = revocations;
+        boolean required = security.envelopeMin() == 3 && !security.authority().isEmpty();
+        this.authority = required ? AuthorityKey.read(security.authority()) : null;
+    }
+
+    /** Returns whether the author of a plan was allowed to issue it. */
+    synchronized boolean allows(PublishedIndex.Item<IssuedPlan> issued) {
+        KeyPermit permit = issued.value().permit();
+        return authority == null
+                || (permit != null
+                        && permit.covers(issued.owner(), Version.millis(issued.version()))
+                        && permit.isSignedBy(authority, signatures));
+    }
+
+    /** Returns whether the author of a plan has been revoked since its permit began. */
+    boolean isRevoked(PublishedIndex.Item<IssuedPlan> issued) {
+        KeyPermit permit = issued.value().permit();
+        Revocation revocation = revocations.apply(issued.owner());
+        return permit != null && revocation != null && revocation.atMillis() >= permit.fromMillis();
+    }
+
+    /** Accepts a permit for this agent, which holds it until it restarts. */
+    synchronized void install(KeyPermit permit) throws OperationException {
+        if (authority == null) {
+            throw new OperationException(
+                    Reason.PERMIT, "this agent needs no permit, because it lacks security.authority or envelopeMin: 3");
+        }
+        if (!permit.isSignedBy(authority, signatures)) {
+            throw new OperationException(Reason.PERMIT, "the permit is not signed by the key in security.authority");
+        }
+        own = requireValid(permit);
+    }
+
+    /** Returns the permit for a plan that this agent issues now, or null if it needs none. */
+    @Nullable
+    KeyPermit require() throws OperationException {
+        return authority == null ? null : requireValid(own);
+    }
+
+    private KeyPermit requireValid(@Nullable KeyPermit permit) throws OperationException {
+        if (permit != null && permit.covers(self, System.currentTimeMillis())) {
+            return permit;
+        }
+        String id = Encodings.hex(self);
+        String problem = permit == null
+                ? "a change of keys needs the authority's permit"
+                : permit.agent() != self
+                        ? "the permit is for agent " + Encodings.hex(permit.agent())
+                        : "the permit is not valid at this time";
+        throw new OperationException(
+                Reason.PERMIT,
+                problem + ": run `murmur ca permit " + id + "`, and then `murmur keys permit " + id + ".permit`");
+    }
+}

@@ -1,0 +1,35 @@
+package io.murmur.sidecar.feature.admission;
+
+import java.util.List;
+
+/** The JSON documents about passports and their revocation. */
+public final class AdmissionDocuments {
+    private AdmissionDocuments() {}
+
+    /**
+     * Which members have a passport, as far as one agent knows.
+     *
+     * @param required whether the agent has {@code security.admission: passport}
+     * @param checked whether it checks passports, which needs an authority and envelope version 3
+     * @param members the number of live members in its group, including itself
+     * @param unproven how many of them have not presented a valid passport to it
+     * @param names the names of those, up to 20
+     */
+    public record AdmissionDocument(boolean required, boolean checked, int members, int unproven, List<String> names) {}
+
+    /**
+     * A published revocation.
+     *
+     * @param agent the id of the agent whose passport is revoked
+     * @param untilMillis until when agents retain it, in milliseconds since the Unix epoch
+     * @param renewed whether the agent has a later passport, which is still valid
+     */
+    public record RevocationDocument(String agent, long untilMillis, boolean renewed) {}
+
+    /**
+     * The revocations that an agent has received.
+     *
+     * @param revocations ordered by agent id
+     */
+    public record RevocationsDocument(List<RevocationDocument> revocations) {}
+}

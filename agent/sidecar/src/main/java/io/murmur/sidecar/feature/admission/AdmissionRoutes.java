@@ -1,0 +1,154 @@
+package io.murmur.sidecar.feature.admission;
+
+import static io.murmur.sidecar.api.http.ProblemKind.FORGED;
+import static io.murmur.sidecar.api.http.ProblemKind.NO_AUTHORITY;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.AdmissionDocument;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationDocument;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationsDocument;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.voting.VotingPreconditions;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.write.Condition;
+import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.chain.Passports;
+import io.murmur.voting.epoch.Passport;
+import io.murmur.voting.epoch.Revocation;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The routes for passports and revocations.
+ *
+ * @param delegations returns the unverified delegation that the agent with an id has published, or null
+ */
+public record AdmissionRoutes(
+        Node node, Entries entries, PassportAdmission admission, LongFunction<@Nullable Delegation> delegations)
+        implements Feature {
+    private static final int NAMES_MAX = 20;
+    private static final Parameter FORCE =
+            Parameter.flag("force", "Whether to revoke an issuer, and with it every passport that it issued.");
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.post("/v1/revocations", request -> ApiResponse.json(200, publish(request)))
+                        .role(AccessRole.ADMIN)
+                        .summary("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
+                        .parameters(FORCE)
+                        .binaryRequestBody()
+                        .responds(RevocationDocument.class)
+                        .writesEntries()
+                        .problems(NO_AUTHORITY, FORGED, ProblemKind.ISSUER),
+                Route.get("/v1/revocations", _ -> ApiResponse.json(200, list()))
+                        .summary("Lists the revocations that the agent has received.")
+                        .responds(RevocationsDocument.class)
+                        .problems(NO_AUTHORITY),
+                Route.get("/v1/admission", _ -> ApiResponse.json(200, describe()))
+                        .summary("Returns which members of the agent's group have not presented a valid passport.")
+                        .responds(AdmissionDocument.class));
+    }
+
+    private AdmissionDocument describe() {
+        Config.Security security = node.config().security();
+        Roster roster = node.view().roster();
+        List<String> names = new ArrayList<>();
+        roster.forEach(member -> {
+            if (member.status().live() && !admission.hasPassport(member.id())) {
+                names.add(member.name());
+            }
+        });
+        return new AdmissionDocument(
+                admission.isRequired(),
+                security.envelopeMin() == 3 && !security.authority().isEmpty(),
+                roster.live(),
+                names.size(),
+                names.stream().sorted().limit(NAMES_MAX).toList());
+    }
+
+    private RevocationsDocument list() throws ApiException {
+        new VotingPreconditions(node).requireAuthority();
+        return new RevocationsDocument(admission.revocations().all().values().stream()
+                .map(this::document)
+                .sorted(Comparator.comparing(RevocationDocument::agent))
+                .toList());
+    }
+
+    private RevocationDocument publish(ApiRequest request) throws ApiException {
+        VotingPreconditions needs = new VotingPreconditions(node);
+        needs.requireAuthority();
+        Revocation revocation = read(request.body());
+        Hasher hasher = new Hasher();
+        needs.requireSigned(authority -> revocation.isSignedBy(authority, new VoteSignatures(), hasher));
+        if (admission.isFull() && admission.revocations().get(revocation.id(hasher)) == null) {
+            throw new ApiException(Problem.of(ProblemKind.FULL, AdmissionTroubles.FULL));
+        }
+        if (!Boolean.parseBoolean(request.choice(FORCE))) {
+            requireNoIssuer(revocation.id(hasher));
+        }
+        byte[] key = Passports.key(node.publicKey(), revocation, hasher);
+        Revocation published = Revocation.read(value(key));
+        // An earlier revocation must not overwrite a later one, which covers more passports.
+        if (published == null || published.fromMillis() < revocation.fromMillis()) {
+            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, request.creation());
+        }
+        return document(revocation);
+    }
+
+    /** The signature is checked, so that a member cannot deter its own revocation by posing as an issuer. */
+    private void requireNoIssuer(long id) throws ApiException {
+        Delegation delegation = admission.revocations().get(id) == null ? delegations.apply(id) : null;
+        if (delegation != null && delegation.isSignedBy(admission.authority(), new VoteSignatures(), new Hasher())) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.ISSUER,
+                    "revoking " + Encodings.hex(id)
+                            + " also cuts off every agent whose passport it issued or renewed. If it is compromised, repeat with"
+                            + " --force; otherwise stop it without revoking it"));
+        }
+    }
+
+    private RevocationDocument document(Revocation revocation) {
+        Hasher hasher = new Hasher();
+        long id = revocation.id(hasher);
+        Passport published = Passport.read(value(Passports.key(revocation.agent(), hasher)));
+        boolean renewed = admission.hasPassport(id) || (published != null && !revocation.covers(published, hasher));
+        return new RevocationDocument(Encodings.hex(id), revocation.untilMillis(), renewed);
+    }
+
+    private Bytes value(byte[] key) {
+        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.position(key, new Hasher()));
+        return entry == null ? Bytes.NONE : Bytes.of(entry.value());
+    }
+
+    private static Revocation read(byte[] body) throws ApiException {
+        try {
+            return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
+        } catch (SwarmFileException e) {
+            throw new ApiException(
+                    Problem.badRequest("the body must be a file written by `murmur ca revoke`: " + e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.murmur.sidecar.feature.admission;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.sidecar.feature.admission.PassportAdmission.Rejection;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.voting.epoch.RevocationTable;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/** Reports why this agent is not admitted, and that it has no capacity for more revocations. */
+final class AdmissionTroubles {
+    static final String FULL = "the agent holds " + RevocationTable.CAPACITY
+            + " revocations that have not ended, and accepts no more: replace the swarm's authority";
+
+    /** How long a rejection is remembered while the agent has members. They are marked dead well within this time. */
+    static final Duration REJECTION_TTL = Duration.ofMinutes(2);
+
+    private final PassportAdmission admission;
+    private final String remedy;
+    private final Troubles troubles;
+    private final InstantSource clock;
+
+    AdmissionTroubles(PassportAdmission admission, Config.Security security, Troubles troubles, InstantSource clock) {
+        this.admission = admission;
+        this.remedy = remedy(security);
+        this.troubles = troubles;
+        this.clock = clock;
+    }
+
+    /** @param alone whether the agent knows no other live member */
+    void update(boolean alone) {
+        Refusal own = admission.isRequired() ? admission.checkSelf() : null;
+        Rejection rejection = admission.rejection();
+        if (own != null) {
+            troubles.raise(Trouble.ADMISSION, "this agent is not admitted: " + explain(own));
+        } else if (rejection != null && alone) {
+            // A rejection is only a hint, so one member cannot use it to make a working agent unready.
+            troubles.raise(
+                    Trouble.ADMISSION,
+                    "the agent at " + Addresses.text(rejection.peer()) + " does not admit this one: "
+                            + explain(rejection.reason()));
+        } else {
+            boolean wasRefused = !troubles.reason(Trouble.ADMISSION).isEmpty();
+            if (rejection != null && (wasRefused || clock.millis() - rejection.millis() > REJECTION_TTL.toMillis())) {
+                admission.forgetRejection();
+            }
+            troubles.clear(Trouble.ADMISSION, "this agent is no longer refused");
+        }
+        if (admission.isFull()) {
+            troubles.raise(Trouble.REVOCATIONS, FULL);
+        } else {
+            troubles.clear(Trouble.REVOCATIONS, "the agent has capacity for revocations again");
+        }
+    }
+
+    private static String remedy(Config.Security security) {
+        if (security.enrols()) {
+            return "It is requesting one, and reports the trouble `enrolment` if that fails";
+        }
+        return "Run `murmur ca issue` on its request, and install the passport "
+                + (security.passport().isEmpty()
+                        ? "in a file that security.passport names"
+                        : "at " + security.passport());
+    }
+
+    private String explain(Refusal reason) {
+        return switch (reason) {
+            case NO_PASSPORT -> "it has no passport. " + remedy;
+            case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy;
+            case REVOKED ->
+                admission.isIssuerRevoked()
+                        ? "the issuer of its passport is revoked. Give it a join token from another issuer"
+                        : "its passport is revoked. If the machine is safe, empty its data directory and give it a new passport";
+            default -> "its passport is invalid there. Compare security.authority and the clocks of both agents";
+        };
+    }
+}

@@ -1,0 +1,251 @@
+package io.murmur.sidecar.feature.admission;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.config.Config;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.OwnPassport;
+import io.murmur.sidecar.trust.pair.Admission;
+import io.murmur.sidecar.trust.pair.Credentials;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.Passport;
+import io.murmur.voting.epoch.Revocation;
+import io.murmur.voting.epoch.RevocationTable;
+import io.murmur.voting.epoch.SignatureCheck;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which agents may be members, and holds this agent's own credential. Thread-safe. */
+public final class PassportAdmission implements Admission {
+    /** Exceeds the roster of a tree's agent, and of most flat swarms. */
+    private static final int ADMISSIBLE_MAX = 4_096;
+
+    /** How long a revoked agent keeps sending. It may be the only one that has the revocation, and must spread it. */
+    static final int REVOKED_TICKS_MAX = 30;
+
+    private final boolean required;
+
+    /** Empty in a swarm without an authority. */
+    private final Bytes authority;
+
+    private final Bytes self;
+    private final InstantSource clock;
+    private final SignatureCheck signatures = new VoteSignatures();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Revocations revocations;
+    private final @Nullable OwnPassport own;
+
+    /** By agent id, the last credential that was admissible when it was presented. */
+    private final Cache<Long, Credential> admissible = Caffeine.newBuilder()
+            .maximumSize(ADMISSIBLE_MAX)
+            .executor(Runnable::run)
+            .build();
+
+    private final AtomicBoolean notified = new AtomicBoolean();
+    private final AtomicBoolean pending = new AtomicBoolean();
+    private final AtomicInteger revokedTicks = new AtomicInteger();
+    private volatile @Nullable Rejection rejection;
+    private volatile BiConsumer<Address, Revocation> onRevoked = (_, _) -> {};
+
+    /** Another agent's claim that this one is not admitted. */
+    record Rejection(Address peer, Refusal reason, long millis) {}
+
+    /** Loads the saved revocations and the agent's passport, so that both apply from the first greeting on. */
+    public PassportAdmission(Config.Security security, Store store, Troubles troubles, InstantSource clock) {
+        this.required = security.admission() == Config.Admission.PASSPORT;
+        this.authority = security.authority().isEmpty() ? Bytes.NONE : AuthorityKey.read(security.authority());
+        this.self = store.owner().publicKey();
+        this.clock = clock;
+        this.revocations = new Revocations(authority, store.decisions(), RevocationTable.CAPACITY, () -> {
+            store.save();
+            notifyListeners();
+        });
+        this.own = security.passport().isEmpty()
+                ? null
+                : new OwnPassport(Path.of(security.passport()), authority, self, security.enrols(), troubles, clock);
+        if (own != null) {
+            var _ = own.poll();
+        }
+    }
+
+    /** Returns whether members need a passport. */
+    public boolean isRequired() {
+        return required;
+    }
+
+    /** Checks passports even where none is required, so that operators can see whether they could require one. */
+    @Override
+    public @Nullable Refusal check(Bytes key, Bytes credential) {
+        Refusal refusal = authority.length() == 0 ? null : validate(key, credential);
+        return required ? refusal : null;
+    }
+
+    private @Nullable Refusal validate(Bytes key, Bytes credential) {
+        if (credential.length() == 0) {
+            return Refusal.NO_PASSPORT;
+        }
+        Credential presented = Credential.read(credential);
+        if (presented == null || !presented.passport().key().equals(key)) {
+            return Refusal.INVALID_PASSPORT;
+        }
+        Passport.ValidationError error = presented.validate(authority, clock.millis(), signatures, new Hasher());
+        if (error != null && error != Passport.ValidationError.EXPIRED) {
+            return Refusal.INVALID_PASSPORT;
+        }
+        Refusal refusal = recheck(presented);
+        if (refusal == null) {
+            admissible.put(OwnerKey.idOf(key), presented);
+        }
+        return refusal;
+    }
+
+    /** Returns why a credential whose signatures are valid is not admissible now, or null if it is. */
+    @Nullable
+    Refusal recheck(Credential authentic) {
+        if (revocations.covers(authentic)) {
+            return Refusal.REVOKED;
+        }
+        return clock.millis() - OwnPassport.GRACE.toMillis()
+                        >= authentic.passport().untilMillis()
+                ? Refusal.EXPIRED_PASSPORT
+                : null;
+    }
+
+    /** Returns whether an agent has presented a passport to this one that is admissible now. */
+    public boolean hasPassport(long id) {
+        if (id == OwnerKey.idOf(self)) {
+            return checkSelf() == null;
+        }
+        Credential credential = admissible.getIfPresent(id);
+        return credential != null && recheck(credential) == null;
+    }
+
+    /** Returns why an agent that requires passports would refuse this one, or null. */
+    @Nullable
+    Refusal checkSelf() {
+        return validate(self, credential());
+    }
+
+    /** Once the swarm's key is rotated, the datagrams of a revoked agent would raise the trouble {@code key} at others. */
+    @Override
+    public boolean sends() {
+        return revokedTicks.get() < REVOKED_TICKS_MAX || !isRevoked();
+    }
+
+    private boolean isRevoked() {
+        Credential loaded = own == null ? null : own.loaded();
+        return loaded != null && revocations.covers(loaded);
+    }
+
+    /** Returns whether this agent's passport is revoked only because of an issuer. */
+    boolean isIssuerRevoked() {
+        return isRevoked() && revocations.get(OwnerKey.idOf(self)) == null;
+    }
+
+    @Override
+    public void refusedBy(Address peer, Refusal reason) {
+        switch (reason) {
+            case NO_PASSPORT, INVALID_PASSPORT, EXPIRED_PASSPORT, REVOKED ->
+                rejection = new Rejection(peer, reason, clock.millis());
+            default -> {}
+        }
+    }
+
+    @Override
+    public void refused(Address address, Credentials peer, Refusal reason) {
+        Credential credential = reason == Refusal.REVOKED ? Credential.read(peer.credential()) : null;
+        Revocation revocation = credential == null ? null : revocations.covering(credential);
+        if (revocation != null) {
+            onRevoked.accept(address, revocation);
+        }
+    }
+
+    /** Sets the action for a greeting that is refused because of a revocation. It runs on the event loop. */
+    void onRevoked(BiConsumer<Address, Revocation> action) {
+        onRevoked = action;
+    }
+
+    /** Returns the last rejection of this agent's current credential, or null. */
+    @Nullable
+    Rejection rejection() {
+        return rejection;
+    }
+
+    void forgetRejection() {
+        rejection = null;
+    }
+
+    boolean isFull() {
+        return revocations.isFull(clock.millis());
+    }
+
+    @Override
+    public Bytes credential() {
+        Credential loaded = own == null ? null : own.loaded();
+        return loaded == null ? Bytes.NONE : loaded.encode();
+    }
+
+    /** Returns the seconds until this agent's passport expires, or 0 if there is none. */
+    public long secondsLeft() {
+        return own == null ? 0 : own.secondsLeft();
+    }
+
+    /** Reloads this agent's passport if the file has changed. Returns it if it is valid, otherwise null. */
+    @Nullable
+    Passport reload() {
+        Bytes before = credential();
+        Passport valid = own == null ? null : own.poll();
+        if (!credential().equals(before)) {
+            forgetRejection();
+            notifyListeners();
+        }
+        return valid;
+    }
+
+    Bytes authority() {
+        return authority;
+    }
+
+    public Revocations revocations() {
+        return revocations;
+    }
+
+    /**
+     * Adds a listener that runs when {@link #check} or {@link #credential} may have a new result. It runs on any thread,
+     * including the event loop, and must not block.
+     */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** Notifies at once, or at the next tick if it has since the last one: a listener checks all peers again. */
+    void notifyListeners() {
+        if (notified.getAndSet(true)) {
+            pending.set(true);
+        } else {
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    void tick() {
+        revokedTicks.set(required && isRevoked() ? revokedTicks.get() + 1 : 0);
+        notified.set(false);
+        if (pending.getAndSet(false)) {
+            notifyListeners();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.murmur.sidecar.feature.admission;
+
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.OwnPassport;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.chain.DecisionStore;
+import io.murmur.voting.epoch.Revocation;
+import io.murmur.voting.epoch.RevocationTable;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The revocations that this agent has received. They are saved apart from the entries that carry them, because the
+ * publisher of an entry can delete it. Thread-safe.
+ */
+public final class Revocations {
+    /** No authority's voting records have this prefix. */
+    private static final String RECORD = "authority/revoked/";
+
+    private final DecisionStore store;
+    private final Runnable onAdded;
+    private final Hasher hasher = new Hasher();
+    private final RevocationTable table;
+
+    /** Loads the saved revocations. {@code onAdded} runs after each new one, on the thread that added it. */
+    Revocations(Bytes authority, DecisionStore store, int capacity, Runnable onAdded) {
+        this.store = store;
+        this.onAdded = onAdded;
+        this.table = new RevocationTable(authority, new VoteSignatures(), hasher, capacity);
+        store.readAll().forEach((name, bytes) -> {
+            Revocation saved = name.startsWith(RECORD) ? Revocation.read(bytes) : null;
+            if (saved != null) {
+                table.add(saved);
+            }
+        });
+    }
+
+    /** Adds a revocation, unless it is forged or covers nothing new. */
+    void add(Revocation revocation) {
+        if (insert(revocation)) {
+            onAdded.run();
+        }
+    }
+
+    private synchronized boolean insert(Revocation revocation) {
+        Revocation first = table.nextToDrop();
+        if (!table.add(revocation)) {
+            return false;
+        }
+        if (first != null && table.get(first.id(hasher)) == null) {
+            store.persistAsync(Map.of(name(first), Bytes.NONE));
+        }
+        store.persistAsync(Map.of(name(revocation), revocation.encode()));
+        return true;
+    }
+
+    private String name(Revocation revocation) {
+        return RECORD + HexFormat.of().toHexDigits(revocation.id(hasher));
+    }
+
+    /** Returns the revocation of an agent, or null. The agent may have a later passport, which it does not cover. */
+    public synchronized @Nullable Revocation get(long id) {
+        return table.get(id);
+    }
+
+    /**
+     * Returns whether a passport is revoked. Any revocation of its agent or of an issuer covers a delegated passport:
+     * otherwise a renewal between the signing of a revocation and its arrival would escape it.
+     */
+    public boolean covers(Credential credential) {
+        return covering(credential) != null;
+    }
+
+    /** Returns a revocation that {@link #covers} a passport, or null. */
+    synchronized @Nullable Revocation covering(Credential credential) {
+        Revocation own = table.get(credential.passport().key());
+        if (own != null && (credential.delegation() != null || own.covers(credential.passport(), hasher))) {
+            return own;
+        }
+        return credential.issuers().stream()
+                .flatMap(issuer -> Stream.ofNullable(table.get(issuer)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns all revocations, by agent id. */
+    synchronized Map<Long, Revocation> all() {
+        return table.toMap();
+    }
+
+    /** Returns whether another revocation would displace one whose passport may still be admitted. */
+    synchronized boolean isFull(long nowMillis) {
+        Revocation first = table.nextToDrop();
+        return first != null && first.untilMillis() > nowMillis - OwnPassport.GRACE.toMillis();
+    }
+}

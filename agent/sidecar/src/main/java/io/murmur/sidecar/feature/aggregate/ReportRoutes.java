@@ -1,0 +1,105 @@
+package io.murmur.sidecar.feature.aggregate;
+
+import io.murmur.config.text.TextFile;
+import io.murmur.hierarchical.query.aggregate.Definition;
+import io.murmur.hierarchical.query.summary.Reading;
+import io.murmur.hierarchical.query.summary.Shape;
+import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.ReportedValueDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.ReportedValuesDocument;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.telemetry.FeatureSignals;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The routes for the values that this agent reports. A value needs no definition, so it can precede one. */
+public final class ReportRoutes implements Feature {
+    private static final Parameter TEXT = Parameter.flag(
+            "text", "Whether the body is a text of up to 1,024 bytes, for a distinct count, rather than a number.");
+
+    /** An agent that reports nothing only looks for an earlier run's entry, which gossip may bring back. */
+    private static final int IDLE_TICKS = 5;
+
+    private final AggregateRequests requests;
+    private final OwnReadings own;
+    private long ticks;
+
+    public ReportRoutes(Node node, Entries entries, FeatureSignals signals) {
+        this.requests = new AggregateRequests(node, entries, signals);
+        this.own = new OwnReadings(node);
+        var _ = own.publish(); // at once, because the store may have the values of an earlier run
+    }
+
+    public OwnReadings readings() {
+        return own;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/reports", _ -> document())
+                        .summary("Returns the values that this agent reports.")
+                        .responds(ReportedValuesDocument.class),
+                Route.put(AggregateRequests.PATH + "/value", requests.measured(AggregateOperation.REPORT, this::report))
+                        .summary(
+                                "Reports the decimal number in the body as this agent's value, until it is withdrawn or the agent stops.")
+                        .parameters(TEXT)
+                        .binaryRequestBody()
+                        .responds(ReportedValuesDocument.class)
+                        .writesEntries()
+                        .problems(ProblemKind.AGGREGATE_KIND, ProblemKind.AGGREGATES),
+                Route.delete(
+                                AggregateRequests.PATH + "/value",
+                                requests.measured(AggregateOperation.WITHDRAW, this::withdraw))
+                        .summary("Withdraws this agent's value, if it has one.")
+                        .responds(ReportedValuesDocument.class)
+                        .writesEntries());
+    }
+
+    private ApiResponse report(ApiRequest request) throws ApiException {
+        String name = AggregateRequests.name(request);
+        boolean text = request.choice(TEXT).equals("true");
+        String body = TextFile.withoutMark(AggregateRequests.text(request.body(), "a value"))
+                .strip();
+        Definition definition = requests.find(name);
+        if (definition != null && definition.shape().equals(Shape.TEXT) != text) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.AGGREGATE_KIND,
+                    name + (text ? " takes numbers, not texts" : " takes texts; use --text, or text=true")));
+        }
+        Reading reading = AggregateRequests.parse(() -> text ? Reading.ofText(body) : Reading.parse(body));
+        Entries.requireAdmitted(requests.node());
+        requests.entries().awaitWrite(own.report(name, reading));
+        return document();
+    }
+
+    private ApiResponse withdraw(ApiRequest request) throws ApiException {
+        requests.entries().awaitWrite(own.withdraw(AggregateRequests.name(request)));
+        return document();
+    }
+
+    private ApiResponse document() {
+        List<ReportedValueDocument> values = new ArrayList<>();
+        own.current()
+                .byName()
+                .forEach((name, reading) -> values.add(
+                        new ReportedValueDocument(name, reading.text() ? null : Reading.decimal(reading.value()))));
+        return ApiResponse.json(200, new ReportedValuesDocument(values));
+    }
+
+    @Override
+    public void tick() {
+        if (ticks++ % IDLE_TICKS == 0 || own.isUsed()) {
+            var _ = own.publish();
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.admission.Revocations;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.pair.HostChannel;
+import io.murmur.sidecar.trust.pair.SourceLimit;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs this agent's {@link Applicant}, and its {@link Issuer} if it has a delegation. Both verify signatures and write
+ * to disk, so they share a thread of their own.
+ */
+public final class Enrolment implements Feature {
+    static final int REQUEST = 32;
+    static final int RESPONSE = 33;
+
+    private static final SourceLimit.Rate PER_SOURCE = new SourceLimit.Rate(5, 5);
+    private static final SourceLimit.Rate IN_ALL = new SourceLimit.Rate(200, 200);
+    private static final int QUEUE_MAX = 400;
+    private static final int CLOSE_SECONDS = 2;
+
+    private final Node node;
+    private final HostChannel channel;
+    private final IssuerDirectory directory;
+    private final Applicant applicant;
+    private final @Nullable OwnDelegation delegation;
+    private final @Nullable JoinTokens tokens;
+    private final @Nullable Issuer issuer;
+    private final SourceLimit limit = new SourceLimit(PER_SOURCE, IN_ALL);
+    private final AtomicBoolean tickQueued = new AtomicBoolean();
+    private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(QUEUE_MAX),
+            Thread.ofPlatform().name("murmur-enrolment").daemon().factory());
+
+    /** Starts enrolment. An agent without a passport file gets only the routes, which explain that it is no issuer. */
+    public static Feature of(Node node, OwnerKey key, Revocations revocations) {
+        if (!node.config().security().passport().isEmpty()) {
+            return new Enrolment(node, key, revocations);
+        }
+        return new JoinTokenRoutes(node, null, () -> null);
+    }
+
+    private Enrolment(Node node, OwnerKey key, Revocations revocations) {
+        Config.Security security = node.config().security();
+        Trust trust = new Trust(
+                AuthorityKey.read(security.authority()),
+                agent -> revocations.get(OwnerKey.idOf(agent)) != null,
+                new VoteSignatures(),
+                InstantSource.system());
+        this.node = node;
+        this.channel = node.channel();
+        this.directory = new IssuerDirectory(node, trust);
+        if (security.delegation().isEmpty()) {
+            delegation = null;
+            tokens = null;
+            issuer = null;
+        } else {
+            delegation = new OwnDelegation(Path.of(security.delegation()), key.publicKey(), trust, node.troubles());
+            tokens = new JoinTokens(Path.of(node.config().store().dataDir(), "join-tokens"));
+            issuer = new Issuer(key, delegation, tokens, trust, this::refuse);
+            delegation.poll();
+        }
+        applicant = new Applicant(
+                key,
+                node.self().name(),
+                Path.of(security.passport()),
+                trust,
+                node.troubles(),
+                new NodeEnvironment(),
+                new SecureRandom());
+        channel.listen(REQUEST, this::onRequest);
+        channel.listen(RESPONSE, (_, body) -> onResponse(body));
+    }
+
+    private void onRequest(Address from, Bytes body) {
+        Issuer own = issuer;
+        if (own != null && !(limit.tryAcquire(from, System.nanoTime()) && submit(() -> respond(own, from, body)))) {
+            refuse(Refusal.RATE);
+        }
+    }
+
+    private void respond(Issuer own, Address to, Bytes request) {
+        EnrolmentResponse response = own.respond(to, request);
+        if (response != null) {
+            channel.send(to, RESPONSE, response.encode());
+        }
+    }
+
+    private void onResponse(Bytes body) {
+        EnrolmentResponse response = EnrolmentResponse.read(body);
+        if (response != null && applicant.expects(response)) {
+            var _ = submit(() -> applicant.receive(response));
+        }
+    }
+
+    /** The agent is not a member yet, and the source of its request may be spoofed. */
+    private void refuse(Refusal reason) {
+        channel.refuse(Refused.UNKNOWN, reason);
+    }
+
+    /** Returns false if the queue is full. The sender of a message retries. */
+    private boolean submit(Runnable task) {
+        try {
+            worker.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void tick() {
+        // Ticks count as time, so they must not pile up behind a slow disk or resolver.
+        if (tickQueued.compareAndSet(false, true) && !submit(this::tickOnWorker)) {
+            tickQueued.set(false);
+        }
+    }
+
+    private void tickOnWorker() {
+        tickQueued.set(false);
+        if (delegation != null) {
+            delegation.poll();
+        }
+        directory.publish(currentDelegation());
+        applicant.tick();
+    }
+
+    private @Nullable Delegation currentDelegation() {
+        return delegation == null ? null : delegation.current();
+    }
+
+    @Override
+    public List<Route> routes() {
+        return new JoinTokenRoutes(node, tokens, this::currentDelegation).routes();
+    }
+
+    /** Waits for the current task, so that a successor on the same data directory sees every use of a token. */
+    @Override
+    public void close() {
+        worker.getQueue().clear();
+        worker.shutdown();
+        try {
+            var _ = worker.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class NodeEnvironment implements Applicant.Environment {
+        @Override
+        public boolean enrols() {
+            return node.config().security().enrols();
+        }
+
+        @Override
+        public JoinToken token() throws IOException {
+            return JoinToken.configured(node.config().security());
+        }
+
+        @Override
+        public @Nullable Credential issueOwn() {
+            return issuer == null ? null : issuer.issueOwn(node.self().name());
+        }
+
+        @Override
+        public List<Address> issuersFor(Credential credential) {
+            return directory.issuersFor(credential);
+        }
+
+        @Override
+        public void send(Address to, EnrolmentRequest request) {
+            channel.send(to, REQUEST, request.encode());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.murmur.sidecar.feature.kv;
+
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.kv.BatchDocuments.WantedChange;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Saves discarded entries in a directory, as files that {@code murmur batch} reads. Each file is one batch. Not
+ * thread-safe.
+ */
+record DiscardedEntries(Path directory) {
+    static final long BYTES_MAX = 16L << 20;
+
+    /** Saves the values of applications, as far as they fit. Returns how many it saved. */
+    int save(List<Entry> entries, long nowMillis) throws IOException {
+        List<byte[]> lines = new ArrayList<>();
+        long room = BYTES_MAX - bytes();
+        int saved = 0;
+        int batchBytes = 0;
+        for (Entry entry : entries) {
+            if (entry.kind() != Kind.INLINE || Entries.isReserved(entry)) {
+                continue;
+            }
+            byte[] line = Json.bytes(change(entry));
+            room -= line.length + 1;
+            if (room < 0) {
+                break;
+            }
+            if (lines.size() == ChangeReader.CHANGES_MAX || batchBytes + line.length > ChangeReader.BYTES_MAX / 2) {
+                write(lines, nowMillis);
+                lines.clear();
+                batchBytes = 0;
+            }
+            lines.add(line);
+            batchBytes += line.length;
+            saved++;
+        }
+        if (!lines.isEmpty()) {
+            write(lines, nowMillis);
+        }
+        return saved;
+    }
+
+    private static WantedChange change(Entry entry) {
+        EntryDocument held = EntryDocument.of(entry);
+        List<String> writers = held.writers();
+        return new WantedChange(
+                writers == null ? held.key() : held.name(),
+                writers == null ? held.keyBase64() : held.nameBase64(),
+                held.value(),
+                held.valueBase64(),
+                null,
+                held.scope(),
+                writers == null ? null : String.join(",", writers),
+                null,
+                null,
+                null,
+                null);
+    }
+
+    /** A temporary file is readable only by its owner, as the store is. */
+    private void write(List<byte[]> lines, long nowMillis) throws IOException {
+        Files.createDirectories(directory);
+        try (OutputStream out = Files.newOutputStream(Files.createTempFile(directory, nowMillis + "-", ".jsonl"))) {
+            for (byte[] line : lines) {
+                out.write(line);
+                out.write('\n');
+            }
+        }
+    }
+
+    /** Deletes the files of a certain age. A time in the future counts as age, because the clock may have been wrong. */
+    void erase(Duration age, long nowMillis) throws IOException {
+        for (Path file : files()) {
+            if (Math.abs(nowMillis - Files.getLastModifiedTime(file).toMillis()) >= age.toMillis()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    private long bytes() throws IOException {
+        long sum = 0;
+        for (Path file : files()) {
+            sum += Files.size(file);
+        }
+        return sum;
+    }
+
+    private List<Path> files() throws IOException {
+        List<Path> files = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "*.jsonl")) {
+                all.forEach(files::add);
+            }
+        }
+        return files;
+    }
+}

@@ -1,0 +1,362 @@
+package io.murmur.sidecar.feature.kv;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.config.HeapShares;
+import io.murmur.crdt.part.PartKey;
+import io.murmur.hierarchical.query.aggregate.AggregateKey;
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.merkle.Proof;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.PendingResponse;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.feature.kv.EntryDocuments.ConvergenceDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.NotPersistedException;
+import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.host.write.Condition;
+import io.murmur.sidecar.host.write.Creation;
+import io.murmur.sidecar.os.health.Trouble;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads, writes and proves entries. Calls may block, so run them on a virtual thread. */
+public final class Entries {
+    private static final long TIMEOUT_SECONDS = 5;
+    private static final long PAGE_BYTES_MAX = 8 << 20;
+
+    private final Node node;
+    private final Limits limits;
+    private final long pageBytesMax;
+    private final Cache<ProofKey, ProofDocument> proofs;
+
+    private record ProofKey(Hash root, Hash keyHash) {}
+
+    public Entries(Node node) {
+        this.node = node;
+        this.limits = node.config().settings().limits();
+        this.pageBytesMax =
+                Math.min(PAGE_BYTES_MAX, HeapShares.of(node.config()).historyBytes() / 2);
+        long proofBytes = HeapShares.of(node.config()).historyBytes();
+        int weightMin = (int) (proofBytes / Math.max(1, node.config().caches().proofs()));
+        this.proofs = Caffeine.newBuilder()
+                .maximumWeight(node.config().caches().proofs() == 0 ? 0 : proofBytes)
+                .weigher((ProofKey key, ProofDocument proof) -> Math.max(weightMin, memoryBytes(proof)))
+                .executor(Runnable::run)
+                .build();
+    }
+
+    public Entry get(byte[] key, Scope scope) throws ApiException {
+        return get(node.view(), key, scope);
+    }
+
+    /** Returns the entry under a key in this view. Throws a 404 problem if there is none. */
+    public Entry get(View view, byte[] key, Scope scope) throws ApiException {
+        Entry entry = view.find(scope, keyHash(key, scope));
+        if (entry == null) {
+            throw new ApiException(Problem.notFound("no entry of scope " + Encodings.lower(scope) + " has this key"));
+        }
+        return entry;
+    }
+
+    public Entry put(byte[] key, byte[] value, Scope scope, Condition condition, Creation creation)
+            throws ApiException {
+        return put(key, value, scope, Lifetime.FOREVER, condition, creation);
+    }
+
+    public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
+            throws ApiException {
+        return awaitEntry(startPut(key, value, scope, lifetime, condition, creation));
+    }
+
+    /** Starts a write. Blocks only if the value {@link #isLarge}. */
+    CompletableFuture<Outcome> startPut(
+            byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
+            throws ApiException {
+        requireKeySize(key);
+        requireAdmitted(node);
+        if (isLarge(value)) {
+            return node.putLarge(key, value, scope, lifetime, condition, creation);
+        }
+        if (!lifetime.expires()) {
+            return node.writes().put(key, value, scope, condition, creation);
+        }
+        EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Value(Bytes.of(value)), scope, lifetime);
+        return node.writes().write(draft, condition, creation);
+    }
+
+    boolean isLarge(byte[] value) {
+        return value.length > limits.valueBytesMax();
+    }
+
+    /** Responds to a write once it has finished, with the problems of {@link #awaitEntry} but without blocking. */
+    PendingResponse respond(CompletableFuture<Outcome> writing, Function<Entry, ApiResponse> response) {
+        return new PendingResponse(writing, TIMEOUT_SECONDS, () -> {
+            try {
+                return response.apply(written(await(writing, 0)));
+            } catch (ApiException e) {
+                return ApiResponse.problem(e.problem());
+            }
+        });
+    }
+
+    /** Returns the value of an entry. A large value may have to be fetched from another agent. */
+    byte[] value(Entry entry) throws ApiException {
+        if (entry.kind() != Kind.REFERENCE) {
+            return entry.value();
+        }
+        CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
+        // The fetch continues after the timeout, so a retry may succeed.
+        Bytes bytes =
+                await(fetching.copy().completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS), 2 * TIMEOUT_SECONDS);
+        if (bytes == null) {
+            String why = fetching.isDone() ? "no agent that has it responded" : "it is still being fetched";
+            throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, why + "; retry later"));
+        }
+        return bytes.toArray();
+    }
+
+    public Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
+        get(key, scope);
+        requireAdmitted(node);
+        return awaitEntry(node.writes().delete(key, scope, condition, creation));
+    }
+
+    /** Waits until {@code copies} agents have the entry. Throws on timeout. */
+    public void awaitCopies(Entry entry, int copies, Duration within) throws ApiException {
+        if (copies == 1) {
+            return;
+        }
+        int known = await(node.awaitCopies(entry, copies, within.toNanos()), within.toSeconds() + TIMEOUT_SECONDS);
+        if (known < copies) {
+            throw new ApiException(Problem.copies(known, copies));
+        }
+    }
+
+    /** Lists the matching entries of a scope in key order, starting after the key {@code after}. */
+    EntriesDocument list(Scope scope, KeyPrefixes prefixes, byte @Nullable [] after, int max) {
+        Comparator<Entry> byKey = Comparator.comparing(Entry::keyBytes, Arrays::compareUnsigned);
+        PriorityQueue<Entry> smallest = new PriorityQueue<>(byKey.reversed());
+        View view = node.view();
+        view.of(scope).forEach(scope, entry -> {
+            if (view.isVisible(entry)
+                    && (!prefixes.isUnfiltered() || !isReserved(entry))
+                    && matches(entry.keyBytes(), prefixes, after)) {
+                smallest.add(entry);
+                if (smallest.size() > max + 1) {
+                    smallest.remove();
+                }
+            }
+        });
+        Entry[] found = smallest.toArray(new Entry[0]);
+        Arrays.sort(found, byKey);
+        int length = pageLength(found, max);
+        String next = found.length > length ? HexFormat.of().formatHex(found[length - 1].keyBytes()) : null;
+        return new EntriesDocument(
+                Arrays.stream(found).limit(length).map(this::document).toList(), next);
+    }
+
+    /** Returns the document of an entry, including its expiry. */
+    EntryDocument document(Entry entry) {
+        return EntryDocument.of(entry, node.view().ends());
+    }
+
+    /** Returns the number of entries in the page. Large entries shorten it, because the response is built in memory. */
+    private int pageLength(Entry[] found, int max) {
+        long bytes = 0;
+        for (int i = 0; i < Math.min(found.length, max); i++) {
+            bytes += found[i].accountedLength();
+            if (i > 0 && bytes > pageBytesMax) {
+                return i;
+            }
+        }
+        return Math.min(found.length, max);
+    }
+
+    /** Returns whether this is an agent's internal entry. These are hidden unless a client selects them. */
+    public static boolean isReserved(Entry entry) {
+        OwnedName owned = OwnedName.read(entry.keyBytes());
+        return owned == null ? entry.scope() == Scope.SWARM && hasOwnRoutes(entry.keyBytes()) : owned.isReserved();
+    }
+
+    /** Returns whether an application wrote an entry, directly or as a change to a value that merges. */
+    static boolean isOfApplication(Entry entry) {
+        return !isReserved(entry) || PartKey.isPart(entry);
+    }
+
+    /** Returns whether a key belongs to a value that merges or to an aggregate. */
+    static boolean hasOwnRoutes(byte[] key) {
+        return key.length > 0 && key[0] == 0 && (PartKey.isPart(key) || AggregateKey.matches(key));
+    }
+
+    private static boolean matches(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {
+        return prefixes.matches(key) && (after == null || Arrays.compareUnsigned(key, after) > 0);
+    }
+
+    /**
+     * Proves the presence or absence of a key.
+     *
+     * @param under selects the swarm root or this agent's state root
+     */
+    ProofDocument proof(byte[] key, Scope scope, Scope under) throws ApiException {
+        if (scope == Scope.AGENT || !scope.reaches(under)) {
+            throw new ApiException(
+                    Problem.badRequest("this root does not cover keys of scope " + Encodings.lower(scope)));
+        }
+        Hash keyHash = keyHash(key, scope);
+        View view = node.view();
+        State state = view.state();
+        Hash root = state.root(under, new Hasher());
+        ProofDocument proof = proofs.get(new ProofKey(root, keyHash), _ -> prove(state, key, scope, under));
+        Entry held = state.get(keyHash);
+        return held != null && view.ends().isExpired(held) ? proof.asExpired() : proof;
+    }
+
+    public static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
+        Hasher hasher = new Hasher();
+        Hash keyHash = scope.position(key, hasher);
+        Proof proof = state.prove(keyHash, under, hasher);
+        byte[] proofBytes = new byte[proof.encodedLength()];
+        proof.encode(proofBytes, 0);
+        Entry entry = state.get(keyHash);
+        byte[] entryBytes = new byte[entry == null ? 0 : entry.encodedLength()];
+        if (entry != null) {
+            entry.encode(entryBytes, 0);
+        }
+        return new ProofDocument(
+                entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present",
+                Encodings.base64(key),
+                Encodings.lower(scope),
+                keyHash.hex(),
+                under == Scope.SWARM ? "swarm" : "state",
+                state.root(under, hasher).hex(),
+                Encodings.base64(proofBytes),
+                proofBytes.length,
+                entry == null ? null : Encodings.base64(entryBytes),
+                entry == null ? null : EntryDocument.of(entry),
+                null);
+    }
+
+    /** Estimates the heap size of a proof, which contains its entry both as text and encoded. */
+    private static int memoryBytes(ProofDocument proof) {
+        return 1_024
+                + 2 * proof.proofBytes()
+                + 2 * (proof.entry() == null ? 0 : proof.entry().length());
+    }
+
+    ConvergenceDocument convergence(byte[] key, Scope scope, boolean groupOnly) throws ApiException {
+        return new Convergences(node).of(keyHash(key, scope), scope, groupOnly);
+    }
+
+    /** A write at an agent that the swarm refuses would spread later, even after a revocation and a new identity. */
+    public static void requireAdmitted(Node node) throws ApiException {
+        String reason = node.troubles().reason(Trouble.ADMISSION);
+        if (!reason.isEmpty()) {
+            throw new ApiException(Problem.of(ProblemKind.NOT_ADMITTED, reason));
+        }
+    }
+
+    private Hash keyHash(byte[] key, Scope scope) throws ApiException {
+        requireKeySize(key);
+        return scope.position(key, new Hasher());
+    }
+
+    private void requireKeySize(byte[] key) throws ApiException {
+        if (key.length == 0 || key.length > limits.keyBytesMax()) {
+            throw new ApiException(problemFor(WriteRejection.KEY_SIZE));
+        }
+    }
+
+    Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
+        return written(await(writing));
+    }
+
+    private Entry written(Outcome outcome) throws ApiException {
+        return switch (outcome) {
+            case Outcome.Written(Entry entry) -> entry;
+            case Outcome.Rejected(WriteRejection reason) -> throw new ApiException(problemFor(reason));
+        };
+    }
+
+    /**
+     * Waits for a write of an internal entry, and throws if it is rejected. A null outcome means that no write was
+     * needed.
+     */
+    public void awaitWrite(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
+        if (await(writing) instanceof Outcome.Rejected(WriteRejection reason)) {
+            throw new ApiException(problemFor(reason));
+        }
+    }
+
+    /** Waits up to five seconds for a result from the agent, and maps a failure or timeout to a problem. */
+    public static <T extends @Nullable Object> T await(CompletableFuture<T> future) throws ApiException {
+        return await(future, TIMEOUT_SECONDS);
+    }
+
+    private static <T extends @Nullable Object> T await(CompletableFuture<T> future, long seconds) throws ApiException {
+        try {
+            return future.get(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            if (e.getCause() instanceof Condition.Unmet unmet) {
+                Problem problem = Preconditions.unmet(unmet.current());
+                throw new ApiException(unmet.isInBatch() ? problem.forChange(unmet.draft()) : problem);
+            }
+            if (e.getCause() instanceof NotPersistedException unsaved) {
+                String detail = String.valueOf(unsaved.getMessage());
+                throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, detail));
+            }
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "it is busy or has stopped"));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+        }
+    }
+
+    public Problem problemFor(WriteRejection reason) {
+        return switch (reason) {
+            case KEY_SIZE ->
+                Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
+            case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");
+            case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + limits.valueBytesMax() + " bytes");
+            case FULL -> Problem.of(ProblemKind.FULL, "delete entries, or raise the agent's limits or memory");
+            case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
+            case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
+            case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));
+            case IDENTITY -> duplicateIdentity();
+        };
+    }
+
+    /** Returns the problem of an agent that is silent because of a duplicate identity, and so cannot spread writes. */
+    public static Problem duplicateIdentity() {
+        return Problem.of(
+                ProblemKind.IDENTITY,
+                "the other agent started first, so this one is silent; stop one of them, or start it once with --new-identity");
+    }
+}

@@ -1,0 +1,35 @@
+package io.murmur.sidecar.feature.kv;
+
+import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the expiry settings of a write. */
+final class Lifetimes {
+    private static final String OWNER = "owner";
+
+    private Lifetimes() {}
+
+    static Lifetime of(ApiRequest request) throws ApiException {
+        return of(request.sent(Parameter.TTL), request.choice(Parameter.LIFETIME), request.scope());
+    }
+
+    /**
+     * Validates and combines the settings.
+     *
+     * @param ttl the time to live; null for none
+     * @param lifetime {@code owner} if the entry expires when its writer dies or leaves
+     */
+    static Lifetime of(@Nullable String ttl, String lifetime, Scope scope) throws ApiException {
+        Lifetime parsed =
+                new Lifetime(ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), lifetime.equals(OWNER));
+        if (parsed.expires() && scope == Scope.AGENT) {
+            throw new ApiException(Problem.badRequest("keys of scope agent cannot expire"));
+        }
+        return parsed;
+    }
+}

@@ -1,0 +1,127 @@
+package io.murmur.sidecar.feature.log;
+
+import io.murmur.config.HostPort;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.security.OpenResult;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports that an agent cannot find its swarm: its seeds do not respond, or it receives datagrams under another key.
+ * The host calls {@link #tick} periodically.
+ */
+public final class IsolationWatch implements Observer {
+    /** A running seed responds to the first request. Four retries fit into this timeout. */
+    static final long SEED_TIMEOUT_NANOS = 5_000_000_000L;
+
+    /** An agent that gets no response retries every few seconds, so this much silence clears the trouble. */
+    static final long QUIET_NANOS = 60_000_000_000L;
+
+    /** Rejected datagrams before the trouble is raised. A single one may be stray traffic. */
+    static final int REJECTIONS_MIN = 3;
+
+    private volatile List<HostPort> seeds;
+    private final Troubles troubles;
+    private final LongSupplier nanos;
+
+    private boolean joining;
+    private long joiningNanos;
+    private int rejections;
+    private long rejectedNanos;
+    private @Nullable Rejection last;
+
+    /** A datagram that could not be decrypted. */
+    private record Rejection(OpenResult opening, InetSocketAddress from) {
+        String reason() {
+            String prefix = "cannot decrypt datagrams from " + Addresses.text(Addresses.of(from)) + ": ";
+            return prefix
+                    + switch (opening) {
+                        case OTHER_KEY -> "its first key is not among this agent's security.keys";
+                        case OTHER_SWARM -> "it has a different swarm.id";
+                        case OTHER_VERSION ->
+                            "it uses an envelope version that security.envelopeMin rejects; upgrade it";
+                        default -> "it has a different key or swarm.id, or the datagrams are corrupted in transit";
+                    };
+        }
+    }
+
+    /**
+     * Creates a watch for one agent.
+     *
+     * @param seeds the configured seed addresses
+     */
+    public IsolationWatch(List<HostPort> seeds, Troubles troubles, LongSupplier nanos) {
+        this.seeds = seeds;
+        this.troubles = troubles;
+        this.nanos = nanos;
+    }
+
+    @Override
+    public synchronized void event(Event event) {
+        if (event instanceof Event.LifecycleChanged(Lifecycle lifecycle)) {
+            joining = lifecycle == Lifecycle.JOINING;
+            joiningNanos = nanos.getAsLong();
+        }
+    }
+
+    @Override
+    public synchronized void openFailed(OpenResult opening, InetSocketAddress from) {
+        boolean noise = opening == OpenResult.MALFORMED || opening == OpenResult.REPLAYED;
+        if (!noise) {
+            rejections++;
+            rejectedNanos = nanos.getAsLong();
+            last = new Rejection(opening, from);
+        }
+    }
+
+    /** Updates the seeds, which a reload may have changed, and calls {@link #tick()}. */
+    public void tick(List<HostPort> currentSeeds) {
+        seeds = currentSeeds;
+        tick();
+    }
+
+    /** Raises or clears the troubles whose timeouts have passed. */
+    public void tick() {
+        long now = nanos.getAsLong();
+        boolean timedOut;
+        boolean joined;
+        @Nullable Rejection rejection;
+        synchronized (this) {
+            timedOut = joining && now - joiningNanos >= SEED_TIMEOUT_NANOS;
+            joined = !joining;
+            if (now - rejectedNanos >= QUIET_NANOS) {
+                rejections = 0;
+            }
+            rejection = rejections >= REJECTIONS_MIN ? last : null;
+        }
+        if (!troubles.reason(Trouble.ADMISSION).isEmpty()) {
+            troubles.clear(Trouble.SEEDS, "the agent cannot join until it is admitted");
+        } else if (timedOut) {
+            troubles.raise(Trouble.SEEDS, seedsReason());
+        } else if (joined) {
+            troubles.clear(Trouble.SEEDS, "a seed has responded, or none is left to wait for");
+        }
+        if (rejection != null) {
+            troubles.raise(Trouble.KEY, rejection.reason());
+        } else {
+            troubles.clear(Trouble.KEY, "datagrams that cannot be decrypted have stopped arriving");
+        }
+    }
+
+    private String seedsReason() {
+        String tried = seeds.isEmpty()
+                ? "peers saved by the previous run"
+                : "agent.join: " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
+        return "no response from any seed (" + tried
+                + "), retrying: check that the name resolves, and that an agent runs there, is reachable over UDP"
+                + " and has the same security.keys and swarm.id";
+    }
+}

@@ -1,0 +1,127 @@
+package io.murmur.sidecar.feature.service;
+
+import io.murmur.config.CheckSpec;
+import io.murmur.config.HostPort;
+import io.murmur.config.ServiceSpec;
+import io.murmur.schema.MurmurAttributes.CheckKind;
+import io.murmur.sidecar.os.process.ChildProcess;
+import io.murmur.sidecar.os.process.PosixSignal;
+import io.murmur.sidecar.trust.access.TrustedCertificates;
+import io.murmur.telemetry.FeatureSignals;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Runs one health check of a service. */
+final class HealthProbe {
+    private HealthProbe() {}
+
+    /** Runs the check and records it. The result's reason may quote a host or a path, so it is not recorded. */
+    static CheckResult run(ServiceSpec service, FeatureSignals signals) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        CheckResult result = run(service);
+        long nanos = System.nanoTime() - startNanos;
+        String error = nanos < service.check().timeout().nanos() ? "unhealthy" : "timeout";
+        signals.checked(kind(service.check()), service.label(), result.healthy() ? "" : error, nanos);
+        return result;
+    }
+
+    private static CheckKind kind(CheckSpec check) {
+        if (!check.http().isEmpty()) {
+            return CheckKind.HTTP;
+        }
+        return check.tcp().isEmpty() ? CheckKind.COMMAND : CheckKind.TCP;
+    }
+
+    /** Runs the check on its own thread, and interrupts it on timeout. */
+    static CheckResult run(ServiceSpec service) throws InterruptedException {
+        CheckSpec check = service.check();
+        FutureTask<CheckResult> task = new FutureTask<>(() -> probe(service));
+        Thread.ofVirtual().name("murmur-check").start(task);
+        try {
+            return task.get(check.timeout().nanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            return CheckResult.unhealthy("took longer than " + check.timeout());
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            return CheckResult.unhealthy(reason(cause == null ? e : cause));
+        } finally {
+            task.cancel(true); // the interrupt closes the check's socket or kills its process
+        }
+    }
+
+    private static String reason(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        return message.substring(0, Math.min(message.length(), 100));
+    }
+
+    private static CheckResult probe(ServiceSpec service) throws IOException, InterruptedException {
+        CheckSpec check = service.check();
+        if (!check.http().isEmpty()) {
+            return http(check);
+        }
+        if (!check.tcp().isEmpty()) {
+            return tcp(check);
+        }
+        return check.command().isEmpty() ? CheckResult.HEALTHY : command(service);
+    }
+
+    /** Ignores proxies and redirects, which could lead to another host. */
+    private static CheckResult http(CheckSpec check) throws IOException {
+        URI address = URI.create(check.http());
+        if ("https".equalsIgnoreCase(address.getScheme())) {
+            TrustedCertificates.addSystemAuthorities();
+        }
+        if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
+            return CheckResult.unhealthy("no address of HTTP");
+        }
+        int millis = (int) Math.max(1, check.timeout().nanos() / 1_000_000);
+        connection.setInstanceFollowRedirects(false);
+        connection.setConnectTimeout(millis);
+        connection.setReadTimeout(millis);
+        connection.setUseCaches(false);
+        connection.setRequestProperty("Connection", "close");
+        try {
+            int status = connection.getResponseCode();
+            return status >= 200 && status < 300 ? CheckResult.HEALTHY : CheckResult.unhealthy("answers " + status);
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private static CheckResult tcp(CheckSpec check) throws IOException {
+        HostPort address = HostPort.parse(check.tcp());
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
+                    Math.max(1, check.timeout().nanos() / 1_000_000));
+            return CheckResult.HEALTHY;
+        }
+    }
+
+    /** Runs the program without a shell, so that no service field can inject a command. */
+    private static CheckResult command(ServiceSpec service) throws IOException, InterruptedException {
+        Map<String, String> environment = ChildProcess.environment();
+        // the agent's own settings may hold keys and tokens
+        environment.keySet().removeIf(variable -> variable.startsWith("MURMUR_"));
+        environment.put("MURMUR_SERVICE", service.label());
+        environment.put("MURMUR_ADDRESS", service.address());
+        environment.put("MURMUR_PORT", Integer.toString(service.port()));
+        ChildProcess process = ChildProcess.start(service.check().command(), environment, ChildProcess.Streams.DISCARD);
+        try {
+            process.awaitExit(Long.MAX_VALUE); // the caller interrupts this on timeout
+            return process.exitCode() == 0
+                    ? CheckResult.HEALTHY
+                    : CheckResult.unhealthy("ends with code " + process.exitCode());
+        } finally {
+            process.group().signal(PosixSignal.KILL);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.murmur.sidecar.feature.service;
+
+import static io.murmur.sidecar.api.http.ProblemKind.FILE;
+import static io.murmur.sidecar.api.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.api.http.ProblemKind.REACH;
+import static io.murmur.sidecar.api.http.ProblemKind.SERVICES;
+
+import io.murmur.config.ServiceSpec;
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.EncodingException;
+import io.murmur.config.text.TextFile;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Parameter.Text;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
+import io.murmur.sidecar.feature.service.ServiceDocuments.RegistrationDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that register this agent's services. */
+public record RegistrationRoutes(Registrations registrations, Entries entries) implements Feature {
+    private static final Parameter ID = new Parameter(
+            "id", false, "The id of the instance, if it differs from the service's name.", Text.ANY, null);
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.put("/v1/services/{service}", this::register)
+                        .summary("Registers or replaces a service at this agent.")
+                        .requestBody(RegistrationDocument.class)
+                        .responds(InstanceDocument.class)
+                        .writesEntries()
+                        .problems(REACH, FILE, SERVICES),
+                Route.delete("/v1/services/{service}", this::deregister)
+                        .summary("Deregisters a service.")
+                        .parameters(ID)
+                        .responds(204, "", null)
+                        .writesEntries()
+                        .problems(NOT_FOUND, FILE),
+                Route.post("/v1/services/{service}/beat", this::beat)
+                        .summary("Sends a heartbeat for a service with a `ttl` check.")
+                        .parameters(ID)
+                        .responds(204, "", null)
+                        .problems(NOT_FOUND));
+    }
+
+    private static String name(ApiRequest request) throws ApiException {
+        return new String(request.key(), StandardCharsets.UTF_8);
+    }
+
+    private static String label(ApiRequest request) throws ApiException {
+        String name = name(request);
+        String id = request.text(ID);
+        return id == null || id.equals(name) ? name : name + "/" + id;
+    }
+
+    private ApiResponse register(ApiRequest request) throws ApiException {
+        ServiceSpec service = read(request);
+        try {
+            entries.awaitWrite(registrations.register(service));
+        } catch (RegistrationException e) {
+            throw toApiException(e);
+        }
+        for (Instance instance : registrations.localInstances()) {
+            if (instance.spec().label().equals(service.label())) {
+                return ApiResponse.json(200, InstanceDocument.of(instance));
+            }
+        }
+        throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently"));
+    }
+
+    private static ServiceSpec read(ApiRequest request) throws ApiException {
+        try {
+            return ServiceSpec.read(name(request), TextFile.decode(request.body()));
+        } catch (EncodingException e) {
+            throw new ApiException(Problem.badRequest(e.about("the body")));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private ApiResponse deregister(ApiRequest request) throws ApiException {
+        try {
+            CompletableFuture<@Nullable Outcome> deletion = registrations.deregister(label(request));
+            if (deletion == null) {
+                throw new ApiException(Problem.notFound("this agent has no service " + label(request)));
+            }
+            entries.awaitWrite(deletion);
+            return ApiResponse.noContent();
+        } catch (RegistrationException e) {
+            throw toApiException(e);
+        }
+    }
+
+    private ApiResponse beat(ApiRequest request) throws ApiException {
+        if (!registrations.heartbeat(label(request))) {
+            throw new ApiException(Problem.notFound("this agent has no service " + label(request) + " with a ttl"));
+        }
+        return ApiResponse.noContent();
+    }
+
+    private static ApiException toApiException(RegistrationException e) {
+        ProblemKind kind = switch (e.reason()) {
+            case REACH -> REACH;
+            case FILE -> FILE;
+            case LIMIT -> SERVICES;
+        };
+        return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
+    }
+}

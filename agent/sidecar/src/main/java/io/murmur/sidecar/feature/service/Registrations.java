@@ -1,0 +1,164 @@
+package io.murmur.sidecar.feature.service;
+
+import io.murmur.config.Config;
+import io.murmur.config.HostPort;
+import io.murmur.config.IpLiteral;
+import io.murmur.config.ServiceSpec;
+import io.murmur.config.Tags;
+import io.murmur.hierarchical.query.facts.EntryFields;
+import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.feature.service.RegistrationException.Reason;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.publish.FactPublisher;
+import io.murmur.telemetry.FeatureSignals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** This agent's own services and tags, from its configuration and from applications. Thread-safe. */
+public final class Registrations implements Feature {
+    private final Node node;
+    private final Catalogue catalogue;
+    private final FactPublisher publisher;
+    private final LocalServices local;
+
+    private @Nullable Config applied;
+    private Tags tags = Tags.NONE;
+
+    /**
+     * Creates the feature for a started agent.
+     *
+     * @param catalogue must have observed the agent since it started
+     */
+    public Registrations(Node node, Catalogue catalogue, FeatureSignals signals) {
+        this.node = node;
+        this.catalogue = catalogue;
+        this.publisher = new FactPublisher(node);
+        this.local = new LocalServices(node, publisher, signals);
+
+        catalogue.start(node);
+    }
+
+    /**
+     * Registers an application's service.
+     *
+     * @return the outcome of the write; null if the entry is already up to date
+     */
+    public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws RegistrationException {
+        String rejection = CheckAllowlist.of(node.config().services().reach()).rejection(service.check());
+        if (rejection != null) {
+            throw new RegistrationException(Reason.REACH, rejection);
+        }
+        requireNotFromFile(service.label());
+        return local.register(service);
+    }
+
+    /** Deregisters a service. Returns the outcome of the deletion, or null if the agent has no such service. */
+    public @Nullable CompletableFuture<@Nullable Outcome> deregister(String label) throws RegistrationException {
+        requireNotFromFile(label);
+        return local.deregister(label);
+    }
+
+    private void requireNotFromFile(String label) throws RegistrationException {
+        if (local.isFromFile(label)) {
+            throw new RegistrationException(
+                    Reason.FILE,
+                    label + " is defined in the configuration file: change it there and run `murmur reload`");
+        }
+    }
+
+    /** Records an application's heartbeat. Returns false if the agent has no such service with a TTL check. */
+    public boolean heartbeat(String label) {
+        return local.heartbeat(label);
+    }
+
+    /** Returns this agent's published instances, healthy or not. */
+    public List<Instance> localInstances() {
+        return catalogue.instancesAt(node.self().id());
+    }
+
+    /** Counts this agent's services by health. */
+    public Map<ServiceHealth, Long> health() {
+        return local.health();
+    }
+
+    /** Changes this agent's tags, until it restarts or a reload changes {@code agent.tags}. */
+    public synchronized CompletableFuture<@Nullable Outcome> updateTags(UnaryOperator<Tags> change) {
+        Tags next = change.apply(tags);
+        tags = next;
+        return next.isEmpty()
+                ? publisher.withdraw(FactNames.TAGS)
+                : publisher.publish(FactNames.TAGS, new EntryFields(Map.of(), next.values()).encode());
+    }
+
+    /** Returns this agent's current tags. */
+    public synchronized Tags localTags() {
+        return tags;
+    }
+
+    /** Applies configuration changes, and retries rejected writes. */
+    @Override
+    public void tick() {
+        Config now = node.config();
+        if (!now.equals(applied)) {
+            applyConfig(applied, now);
+            applied = now;
+        }
+        publisher.reconcile();
+        catalogue.tick();
+    }
+
+    private void applyConfig(@Nullable Config before, Config now) {
+        if (before == null) {
+            restore(configured(now));
+        }
+        local.applyConfig(configured(now), before == null);
+        if (before == null || !before.agent().tags().equals(now.agent().tags())) {
+            var _ = updateTags(_ -> now.agent().tags());
+        }
+    }
+
+    /**
+     * Restores the services that applications registered before a restart, and deletes the entries of all that are
+     * obsolete.
+     */
+    private void restore(List<ServiceSpec> configured) {
+        List<String> labels = configured.stream().map(ServiceSpec::label).toList();
+        CheckAllowlist allowlist = CheckAllowlist.of(node.config().services().reach());
+        for (Instance last : localInstances()) {
+            if (last.persistent() && allowlist.rejection(last.spec().check()) == null && local.hasCapacity()) {
+                local.restore(last);
+            } else if (!labels.contains(last.spec().label())) {
+                local.discard(last);
+            }
+        }
+    }
+
+    private static List<ServiceSpec> configured(Config config) {
+        List<ServiceSpec> all = new ArrayList<>(config.services().register());
+        if (config.services().metrics()) {
+            HostPort endpoint = HostPort.parse(config.telemetry().prometheus());
+            boolean wildcard =
+                    List.of("0.0.0.0", "::").contains(endpoint.host()) || !IpLiteral.isAddress(endpoint.host());
+            all.add(new ServiceSpec(
+                    Services.AGENTS,
+                    "",
+                    wildcard ? "" : endpoint.host(),
+                    endpoint.port(),
+                    Tags.NONE,
+                    ServiceSpec.NONE.check()));
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        local.close();
+    }
+}

@@ -1,0 +1,108 @@
+package io.murmur.sidecar.feature.swarm;
+
+import io.murmur.hierarchical.query.gather.question.HolderQuery;
+import io.murmur.hierarchical.tree.group.Headcount;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.api.gather.Covered;
+import io.murmur.sidecar.api.gather.GatherRequest;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.CountDocument;
+import io.murmur.sidecar.host.node.Counted;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the agents in the swarm. Calls may block, so run them on a virtual thread. */
+public record Counts(Node node, Entries entries) {
+
+    /** Counts the swarm. */
+    public CountDocument count() throws ApiException {
+        return document(Entries.await(node.count()), null, null);
+    }
+
+    /** Counts the swarm, and the agents that have this agent's version of a swarm-scoped key, or a later one. */
+    CountDocument count(byte[] key, GatherRequest gather) throws ApiException {
+        Entry entry = entries.get(key, Scope.SWARM);
+        CompletableFuture<Counted> counted = node.count();
+        Covered<Integer> holders =
+                node.config().hierarchical() ? gather.run(node, new HolderQuery(entry.key(), entry.version())) : null;
+        return document(Entries.await(counted), Version.text(entry.version()), holders);
+    }
+
+    private CountDocument document(Counted counted, @Nullable String version, @Nullable Covered<Integer> holders)
+            throws ApiException {
+        return switch (counted) {
+            case Counted.Answered(Headcount headcount) -> tree(headcount, version, holders);
+            case Counted.Flat _ -> flat(version);
+            case Counted.Unanswered _ ->
+                throw new ApiException(
+                        Problem.of(ProblemKind.UNCOUNTED, "no leader responded with a count; retry later"));
+            case Counted.Busy _ ->
+                throw new ApiException(Problem.of(ProblemKind.BUSY, "earlier counts are still pending; retry later"));
+        };
+    }
+
+    private CountDocument tree(Headcount headcount, @Nullable String version, @Nullable Covered<Integer> holders) {
+        Summary summary = headcount.summary();
+        boolean omitsFlat = node.view().legacy().stream().anyMatch(legacy -> legacy.kind() == LegacyEvidence.Kind.FLAT);
+        return new CountDocument(
+                summary.live(),
+                summary.groups(),
+                Encodings.hex(summary.root()),
+                share(summary),
+                load(summary),
+                ageMillis(summary, node),
+                headcount.partial() || omitsFlat,
+                headcount.height(),
+                headcount.reach(),
+                summary.missing(),
+                version,
+                holders == null ? null : holders.answer(),
+                holders == null ? null : holders.coverage());
+    }
+
+    private CountDocument flat(@Nullable String version) {
+        View view = node.view();
+        return new CountDocument(
+                view.roster().live(),
+                1,
+                Encodings.hex(root(view)),
+                null,
+                null,
+                null,
+                false,
+                0,
+                0,
+                0,
+                version,
+                null,
+                null);
+    }
+
+    private static long root(View view) {
+        return view.state().root(Scope.SWARM, new Hasher()).prefix();
+    }
+
+    /** Returns the share of live agents that have the summary's root. */
+    static double share(Summary summary) {
+        return summary.live() == 0 ? 0 : (double) summary.holders() / summary.live();
+    }
+
+    static double load(Summary summary) {
+        return summary.live() == 0 ? 0 : (double) summary.loads() / Summary.LOAD_MAX / summary.live();
+    }
+
+    static long ageMillis(Summary summary, Node node) {
+        return Math.max(0, node.wallMillis(node.nowNanos()) - summary.asOfMillis());
+    }
+}

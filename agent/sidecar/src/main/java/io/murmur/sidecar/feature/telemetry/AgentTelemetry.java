@@ -1,0 +1,256 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import io.murmur.config.Config;
+import io.murmur.config.HostPort;
+import io.murmur.config.TelemetryConfig;
+import io.murmur.protocol.host.Event;
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.sidecar.feature.dns.DnsServer;
+import io.murmur.sidecar.feature.event.Handlers;
+import io.murmur.sidecar.feature.service.Registrations;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.host.node.PatternWatch;
+import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.trust.access.TrustedCertificates;
+import io.murmur.sidecar.trust.security.OpenResult;
+import io.murmur.telemetry.FeatureRecorder;
+import io.murmur.telemetry.FeatureSignals;
+import io.murmur.telemetry.LedgerSignals;
+import io.murmur.telemetry.RequestSignals;
+import io.murmur.telemetry.Telemetry;
+import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.CollectorNames;
+import io.murmur.telemetry.export.ExportListener;
+import io.murmur.telemetry.export.ExportSettings;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.AgentSnapshot;
+import io.murmur.telemetry.metric.ApplicationCounts;
+import io.murmur.telemetry.metric.FaultyGauge;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.metric.SwarmGauges;
+import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.vocabulary.Loss;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
+import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
+import io.opentelemetry.sdk.metrics.export.MetricReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exports the metrics, traces and logs of the agent, its API and its JVM. Created only if the configuration has a
+ * destination for them.
+ */
+public final class AgentTelemetry implements Observer, AutoCloseable {
+    /** The resource attributes that become labels of every series, so that queries can filter by them. */
+    private static final Set<String> RESOURCE_LABELS = Set.of(
+            MurmurAttributes.SWARM_NAME.getKey(),
+            MurmurAttributes.AGENT_ZONE.getKey(),
+            MurmurAttributes.AGENT_NAME.getKey());
+
+    private final long agent;
+    private final Troubles troubles;
+    private final Pipeline pipeline;
+    private final Telemetry telemetry;
+    private final RequestSignals requests;
+    private final FeatureSignals features;
+    private final Runnable closeRuntimeMetrics;
+    private final LogBridge log;
+
+    public AgentTelemetry(Config config, long agent, String version, Troubles troubles) {
+        TelemetryConfig settings = config.telemetry();
+        this.agent = agent;
+        this.troubles = troubles;
+        String swarm = config.swarm().id();
+        AgentResource resource = new AgentResource(
+                agent, Node.name(config), swarm, config.agent().zone(), version);
+        this.pipeline = pipeline(settings, resource, troubles);
+        SpanPolicy policy = settings.traces() ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
+        FollowSettings following = settings.following();
+        this.telemetry = Telemetry.of(pipeline, settings.metrics(), policy, following, swarm.hashCode());
+        telemetry.observeTroubles(() -> kinds(troubles));
+        OpenTelemetry openTelemetry = pipeline.openTelemetry();
+        this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, agent, policy, following);
+        this.features = new FeatureRecorder(openTelemetry, settings.metrics(), telemetry, policy);
+        HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
+        this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
+        this.log = LogBridge.install(openTelemetry);
+    }
+
+    private static Pipeline pipeline(TelemetryConfig settings, AgentResource agent, Troubles troubles) {
+        if (!settings.configuration().isEmpty() || settings.endpoint().startsWith("https:")) {
+            TrustedCertificates.addSystemAuthorities();
+        }
+        if (!settings.configuration().isEmpty()) {
+            return DeclarativePipeline.pipeline(Path.of(settings.configuration()), agent);
+        }
+        ExportSettings export = settings.endpoint().isEmpty()
+                ? null
+                : new ExportSettings(
+                        settings.endpoint(),
+                        Map.of(),
+                        Duration.ofNanos(settings.interval().nanos()));
+        List<MetricReader> readers = settings.prometheus().isEmpty()
+                ? List.of()
+                : List.of(new CollectorNames(
+                        prometheus(HostPort.parse(settings.prometheus()), settings.metrics()), settings.metrics()));
+        ExportListener listener =
+                export == null ? ExportListener.NONE : new ExportHealth(export.endpoint(), troubles, System::nanoTime);
+        return Pipeline.of(export, agent, readers, settings.metrics(), listener);
+    }
+
+    private static MetricReader prometheus(HostPort address, MetricSet set) {
+        try {
+            return PrometheusHttpServer.builder()
+                    .setHost(address.host())
+                    .setPort(address.port())
+                    .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
+                    .setOtelScopeLabelsEnabled(set == MetricSet.ALL)
+                    .build();
+        } catch (UncheckedIOException e) {
+            throw new IllegalArgumentException("telemetry.prometheus: cannot listen on " + address, e);
+        }
+    }
+
+    /** Returns the instrumentation for API requests. */
+    public RequestSignals requests() {
+        return requests;
+    }
+
+    /** Returns the instrumentation for checks, handlers, queries, locks and changes of keys. */
+    public FeatureSignals features() {
+        return features;
+    }
+
+    /** Creates the instrumentation for the agent's ledger. */
+    public LedgerSignals ledger(TelemetryConfig settings) {
+        return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
+    }
+
+    /** Starts reporting the node's state, members, lost groups, decisions and swarm patterns. */
+    public void start(Node node) {
+        telemetry.observeDecisions(node.decisions()::view);
+        telemetry.observeState(() -> {
+            View view = node.view();
+            return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
+        });
+        telemetry.observeSwarm(() -> {
+            View view = node.view();
+            return new SwarmGauges.Reading(
+                    view.tree() == null ? 0 : view.tree().lost().size(), view.legacy());
+        });
+        PatternWatch watch = node.patterns();
+        telemetry.observePatterns(() ->
+                watch.current().stream().map(PatternWatch.Current::pattern).toList());
+        watch.addListener(pattern -> telemetry.patternDetected(now(), pattern));
+    }
+
+    /** Starts reporting the members whose fault is proven. */
+    public void observeFaulty(Supplier<List<FaultyGauge.Faulty>> members) {
+        telemetry.observeFaulty(members);
+    }
+
+    /** Starts reporting the remaining validity of the agent's passport. */
+    public void observePassport(LongSupplier secondsLeft) {
+        telemetry.observePassport(secondsLeft);
+    }
+
+    /** Starts reporting service health, handler runs and DNS responses. */
+    public void observeApplications(Registrations services, Handlers handlers, @Nullable DnsServer dns) {
+        telemetry.observeApplications(() ->
+                new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
+    }
+
+    private static Set<AgentTrouble> kinds(Troubles troubles) {
+        return troubles.active().stream()
+                .flatMap(report -> Stream.ofNullable(kind(report.trouble())))
+                .collect(Collectors.toSet());
+    }
+
+    private static @Nullable AgentTrouble kind(Trouble trouble) {
+        return switch (trouble) {
+            case STORE -> AgentTrouble.STORE;
+            case CLOCK -> AgentTrouble.CLOCK;
+            case OVERLOAD -> AgentTrouble.OVERLOAD;
+            case IDENTITY -> AgentTrouble.IDENTITY;
+            case MEMORY, RETENTION -> AgentTrouble.MEMORY;
+            case KEY -> AgentTrouble.KEY;
+            case CENSUS -> AgentTrouble.CENSUS;
+            case KEYRING -> AgentTrouble.KEYRING;
+            case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
+            case TELEMETRY -> AgentTrouble.TELEMETRY;
+            case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;
+            case QUORUM -> AgentTrouble.QUORUM;
+            case PASSPORT -> null; // has its own gauge, which only agents with passports export
+            case LEDGER -> null; // has its own gauge, by cause
+            case ADMISSION, REVOCATIONS -> AgentTrouble.ADMISSION;
+            case PROGRAM -> AgentTrouble.PROGRAM;
+            case TREE -> AgentTrouble.TREE;
+            case LOST, MEMBER -> null; // each has its own gauge
+            case TOPOLOGY -> null; // the gauge of legacy agents shows it
+            case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
+        };
+    }
+
+    @Override
+    public void event(Event event) {
+        telemetry.record(agent, now(), event);
+    }
+
+    private static long now() {
+        Instant now = Instant.now();
+        return now.getEpochSecond() * 1_000_000_000L + now.getNano();
+    }
+
+    @Override
+    public void sent(int bytes) {
+        telemetry.counts().sent(bytes);
+    }
+
+    @Override
+    public void sendDropped(int bytes) {
+        telemetry.counts().unsent(Loss.OVERFLOW);
+    }
+
+    @Override
+    public void receiveDropped(int bytes) {
+        telemetry.counts().dropped(bytes, Loss.OVERFLOW);
+    }
+
+    @Override
+    public void received(OpenResult opening, int bytes) {
+        switch (opening) {
+            case OPENED -> telemetry.counts().received(bytes);
+            case MALFORMED -> telemetry.counts().dropped(bytes, Loss.SHORT);
+            case OTHER_VERSION -> telemetry.counts().dropped(bytes, Loss.OTHER_VERSION);
+            case UNPAIRED -> telemetry.counts().dropped(bytes, Loss.UNPAIRED);
+            case OTHER_KEY -> telemetry.counts().dropped(bytes, Loss.UNKNOWN_KEY);
+            case OTHER_SWARM, FORGED -> telemetry.counts().dropped(bytes, Loss.NOT_AUTHENTIC);
+            case REPLAYED -> telemetry.counts().dropped(bytes, Loss.REPLAYED);
+        }
+    }
+
+    @Override
+    public void close() {
+        log.close();
+        closeRuntimeMetrics.run();
+        boolean receiverDown = !troubles.reason(Trouble.TELEMETRY).isEmpty();
+        pipeline.close(receiverDown ? Duration.ZERO : Pipeline.CLOSE_TIMEOUT);
+        telemetry.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.murmur.sidecar.feature.voting;
+
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.gather.MemberFinder;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.LatestValueStream;
+import io.murmur.sidecar.api.http.PolledWatches;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.EvidenceDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.TrailDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.write.Condition;
+import io.murmur.sidecar.host.write.Creation;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.chain.DecisionView;
+import io.murmur.voting.epoch.Epoch;
+import io.murmur.voting.epoch.SignedEpoch;
+import io.murmur.voting.proof.EpochTrail;
+import io.murmur.voting.proof.EquivocationProof;
+import io.murmur.voting.proof.Evidence;
+import io.murmur.voting.proof.StartedEpoch;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+
+/** Handles the requests that read and publish the voter set. */
+final class VoterRequests {
+    static final String EVENT = "voters";
+
+    private final Node node;
+    private final Entries entries;
+    private final VotingPreconditions needs;
+    private final MemberFinder members;
+    private final PolledWatches watches;
+
+    VoterRequests(Node node, Entries entries) {
+        this.node = node;
+        this.entries = entries;
+        this.needs = new VotingPreconditions(node);
+        this.members = new MemberFinder(node);
+        this.watches = new PolledWatches(EVENT, node.config().api().heartbeat().nanos(), node::running);
+    }
+
+    private VoterFinder finder() throws ApiException {
+        boolean isStalled = !node.troubles().reason(Trouble.QUORUM).isEmpty();
+        DecisionView view = node.decisions().view();
+        return new VoterFinder(view, node.view(), members.byId(VoterFinder.ids(view)), isStalled);
+    }
+
+    VotersDocument list() throws ApiException {
+        needs.requireAuthority();
+        return finder().describe();
+    }
+
+    /** Polls, because the names of voters in other groups take a gather. */
+    ApiResponse watch() throws ApiException {
+        needs.requireAuthority();
+        return watches.watch(EVENT, () -> {
+            VotersDocument document = list();
+            return new LatestValueStream.Snapshot(document, document);
+        });
+    }
+
+    /** Returns the proof of the current voter set, for the authority. */
+    TrailDocument trail() throws ApiException {
+        needs.requireVoters();
+        DecisionView view = node.decisions().view();
+        EpochTrail trail = VotingPreconditions.requireTrail(view, view.epochs().lastKey());
+        return new TrailDocument(SwarmFile.VOTERS.text(trail));
+    }
+
+    /** Returns the proof that a voter signed conflicting messages. */
+    EvidenceDocument evidence(String voter) throws ApiException {
+        needs.requireVoters();
+        DecisionView view = node.decisions().view();
+        Bytes key = finder().key(voter);
+        if (key == null) {
+            throw new ApiException(Problem.notFound("there is no voter \"" + voter + "\""));
+        }
+        Evidence evidence = view.evidence().get(key);
+        EpochTrail trail = evidence == null ? null : view.trail(evidence.epoch());
+        if (evidence == null || trail == null) {
+            throw new ApiException(Problem.notFound("this agent has no evidence against voter \"" + voter + "\""));
+        }
+        return new EvidenceDocument(SwarmFile.EVIDENCE.text(new EquivocationProof(trail, evidence)));
+    }
+
+    /** Publishes the first voter set, a replacement or a checkpoint. */
+    EpochDocument found(byte[] body, Creation creation) throws ApiException {
+        needs.requireAuthority();
+        SignedEpoch founding = founding(body);
+        needs.requireSigned(authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
+        Epoch epoch = founding.epoch();
+        DecisionView view = node.decisions().view();
+        Epoch named = view.named();
+        StartedEpoch started = view.epochs().get(epoch.number());
+        boolean hasStarted =
+                started != null && started.signedEpoch().epoch().hash().equals(epoch.hash());
+        boolean isKnown = started != null && started.signedEpoch().equals(founding);
+        if (named == null ? epoch.number() > 0 : !hasStarted && !epoch.replaces(named)) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.FOUNDED,
+                    named == null
+                            ? "start with the first voter set, which this agent does not know"
+                            : "replace them with `murmur ca found --after` and the file that appointed them;"
+                                    + " if they have permanently lost their quorum, start over with a new authority"));
+        }
+        if (!isKnown) {
+            byte[] key = Entries.await(node.decide((decisions, now) -> decisions.epochKey(epoch)));
+            var _ = entries.put(key, founding.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
+        }
+        return QuestionFinder.epoch(epoch, self(epoch));
+    }
+
+    private int self(Epoch epoch) {
+        return IntStream.range(0, epoch.voters().size())
+                .filter(voter -> OwnerKey.idOf(epoch.voters().get(voter).key())
+                        == node.self().id())
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static SignedEpoch founding(byte[] body) throws ApiException {
+        try {
+            return SwarmFile.FOUNDING.parse(new String(body, StandardCharsets.UTF_8));
+        } catch (SwarmFileException e) {
+            throw new ApiException(
+                    Problem.badRequest("the body must be a file written by `murmur ca found`: " + e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.murmur.sidecar.feature.voting;
+
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.voting.chain.DecisionView;
+import io.murmur.voting.proof.EpochTrail;
+import java.util.function.Predicate;
+
+/** The preconditions of the voting requests. */
+public record VotingPreconditions(Node node) {
+    /** Rejects the request if no authority is configured. */
+    public void requireAuthority() throws ApiException {
+        if (node.config().security().authority().isEmpty()) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the authority's public key"));
+        }
+    }
+
+    /** Rejects the request if no authority is configured, or no voter set is known. */
+    void requireVoters() throws ApiException {
+        requireAuthority();
+        if (node.decisions().view().currentEpoch() == null) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.NO_VOTERS,
+                    "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));
+        }
+    }
+
+    /** Rejects the request unless {@code isSignedBy} accepts the public key of the configured authority. */
+    public void requireSigned(Predicate<Bytes> isSignedBy) throws ApiException {
+        if (!isSignedBy.test(AuthorityKey.read(node.config().security().authority()))) {
+            throw new ApiException(
+                    Problem.of(ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
+        }
+    }
+
+    /** Returns the trail that leads to an epoch. Rejects the request if this agent lacks a part of it. */
+    static EpochTrail requireTrail(DecisionView view, int epoch) throws ApiException {
+        EpochTrail trail = view.trail(epoch);
+        if (trail == null) {
+            throw new ApiException(Problem.notFound("this agent has not yet received the history of the voter set"));
+        }
+        return trail;
+    }
+}

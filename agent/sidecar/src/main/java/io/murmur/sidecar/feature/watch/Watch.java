@@ -1,0 +1,145 @@
+package io.murmur.sidecar.feature.watch;
+
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.http.ChangeStream;
+import io.murmur.sidecar.api.http.EventStream;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.feature.kv.KeyPrefixes;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.watch.WatchDocuments.ChangeDocument;
+import io.murmur.sidecar.feature.watch.WatchDocuments.ResetDocument;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams changes to one client as server-sent events. Writes while the connection is writable, and later catches up from the
+ * feed's history. If the history is too short, sends {@code reset}, after which the client should read the current state again.
+ * Runs on the connection's event loop.
+ */
+public final class Watch implements ChangeStream {
+    private static final int SLICE = 128;
+
+    private final EventStream stream;
+    private final Feed feed;
+    private final String name;
+    private final Selection selection;
+    private long position;
+
+    /** Selects and describes the changes that a client receives. */
+    @FunctionalInterface
+    public interface Selection {
+        /** Returns the document for a change, or null to skip it. */
+        @Nullable
+        Object document(Feed.Change change);
+    }
+
+    /**
+     * Selects entries by scope and prefix, members, or both. The agents' expiry notes are always hidden unless a prefix
+     * selects them.
+     *
+     * @param scope null to select no entries
+     * @param internal whether to include the agents' internal entries even without a prefix
+     * @param ends supplies the expiry times of entries
+     */
+    public record Filter(
+            @Nullable Scope scope,
+            boolean members,
+            KeyPrefixes prefixes,
+            boolean internal,
+            long self,
+            Supplier<ExpiryIndex> ends)
+            implements Selection {
+        private boolean matches(Feed.Change change) {
+            Entry entry = change.entry();
+            if (entry == null) {
+                return members;
+            }
+            return entry.scope() == scope
+                    && prefixes.matches(entry.keyBytes())
+                    && (change.expired() || !ends.get().isExpired(entry)) // it may have arrived already expired
+                    && !(prefixes.isUnfiltered()
+                            && (ExpiryRecord.is(entry) || (!internal && Entries.isReserved(entry))));
+        }
+
+        @Override
+        public @Nullable ChangeDocument document(Feed.Change change) {
+            if (!matches(change)) {
+                return null;
+            }
+            Entry entry = change.entry();
+            Member member = change.member();
+            if (entry == null) {
+                MemberDocument now = member == null ? null : MemberDocument.of(member, self);
+                return new ChangeDocument("member", null, now, null, null);
+            }
+            EntryDocument written = EntryDocument.of(entry, ends.get());
+            return new ChangeDocument(
+                    entry.isTombstone() || change.expired() ? "delete" : "put",
+                    change.expired() ? written.deleted() : written,
+                    null,
+                    change.delayNanos() / 1_000_000,
+                    change.expired() ? true : null);
+        }
+    }
+
+    /** @param name the name of the server-sent events */
+    public Watch(EventStream stream, Feed feed, String name, Selection selection) {
+        this.stream = stream;
+        this.feed = feed;
+        this.name = name;
+        this.selection = selection;
+    }
+
+    /** Resumes after the event {@code lastId}. If that is null or too old, starts with the next change. */
+    public void start(@Nullable String lastId, long heartbeatNanos) {
+        long resumed = lastId == null ? feed.position() : feed.after(lastId);
+        position = resumed < 0 ? feed.position() : resumed;
+        stream.send("ready", feed.id(position - 1), "{}");
+        if (resumed < 0) {
+            reset();
+        }
+        Runnable listener = stream.coalescing(this::drain);
+        feed.addListener(listener);
+        stream.start(heartbeatNanos, () -> feed.removeListener(listener));
+        drain();
+    }
+
+    @Override
+    public void drain() {
+        if (!stream.isWritable()) {
+            return; // called again once writable; a write may be in progress now
+        }
+        while (stream.isWritable()) {
+            Feed.Slice slice = feed.from(position, SLICE);
+            if (slice.lost()) {
+                position = feed.position();
+                reset();
+                continue;
+            }
+            if (slice.changes().isEmpty()) {
+                break;
+            }
+            for (Feed.Change change : slice.changes()) {
+                position = change.position() + 1;
+                Object document = selection.document(change);
+                if (document != null) {
+                    stream.send(name, feed.id(change.position()), Json.text(document));
+                }
+            }
+        }
+        stream.flush();
+    }
+
+    private void reset() {
+        stream.send(
+                "reset",
+                feed.id(position - 1),
+                Json.text(new ResetDocument("the requested position is no longer in the history")));
+    }
+}

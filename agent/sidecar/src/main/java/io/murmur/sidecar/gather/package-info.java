@@ -1,8 +1,0 @@
-/**
- * What the routes that answer for the whole swarm share: their parameters, the blocking call of a gather, and the
- * document that says whom an answer covers.
- */
-@NullMarked
-package io.murmur.sidecar.gather;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The health problems (troubles) of a running agent. {@link io.murmur.sidecar.health.Troubles} is their single source
- * for the health API, the log and the metrics.
- */
-@NullMarked
-package io.murmur.sidecar.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.murmur.sidecar.host.node;
+
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Event.ClockChange;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
+import java.util.Locale;
+
+/** Raises {@link Trouble#CLOCK} while the agent's clock is skewed too far from those of the other members. */
+record ClockTrouble(Troubles troubles) implements Observer {
+    /** A delayed datagram makes its sender's clock appear behind, never ahead. */
+    private static final String DELAY = ". If they agree, the network delays datagrams that long";
+
+    @Override
+    public void event(Event event) {
+        if (event instanceof Event.ClockChanged(ClockChange change, long nanos)) {
+            if (change == ClockChange.DIFFERS) {
+                String direction = nanos > 0 ? "ahead of" : "behind";
+                String seconds = String.format(Locale.ROOT, "%.1f s", Math.abs(nanos) / 1e9);
+                troubles.raise(
+                        Trouble.CLOCK,
+                        "this machine's clock is " + seconds + " " + direction
+                                + " those of the other members: synchronise the clocks with NTP"
+                                + (nanos > 0 ? DELAY : ""));
+            } else if (change == ClockChange.AGREES) {
+                troubles.clear(Trouble.CLOCK, "this machine's clock agrees with those of the other members again");
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.murmur.sidecar.host.node;
+
+import io.murmur.protocol.wire.DatagramPeek;
+import io.murmur.protocol.wire.Family;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A FIFO queue of work that is deferred so that probes and elections are handled first. It advances in windows: the
+ * datagrams of a window are prepared together, perhaps on another thread, and then handled in order. Confined to the
+ * event loop.
+ */
+final class DeferredWork {
+    /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
+    private static final int CAPACITY = 4_096;
+    /** How long deferred work may run before the event loop polls for probes. */
+    private static final long SLICE_NANOS = 1_000_000;
+
+    /** Small enough that the caches still hold a window's entries and signatures when it is handled. */
+    private static final int WINDOW_MAX = 64;
+
+    private final Queue<Work> queue = new ArrayDeque<>();
+    private final Function<List<byte[]>, CompletableFuture<?>> prepare;
+    private CompletableFuture<?> prepared = CompletableFuture.completedFuture(null);
+
+    /** The number of items at the head of the queue that belong to the current window. */
+    private int window;
+
+    private final LongSupplier nanos;
+
+    /** Whether the last time slice left work undone. */
+    private boolean behind;
+
+    /** @param datagram null for a timer */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Work(Runnable task, byte @Nullable [] datagram) {}
+
+    /** @param prepare if its result is not done at once, it must arrange a call of {@link #runSlice} for when it is */
+    DeferredWork(LongSupplier nanos, Function<List<byte[]>, CompletableFuture<?>> prepare) {
+        this.nanos = nanos;
+        this.prepare = prepare;
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
+    boolean isFull() {
+        return queue.size() >= CAPACITY;
+    }
+
+    /**
+     * Returns whether a datagram must be handled at once. A probe always is. The tree's messages keep their place
+     * unless there is a backlog, which can last for seconds while a new agent verifies the swarm's entries.
+     */
+    boolean isBypassedBy(byte[] bytes, int offset, int length) {
+        return DatagramPeek.isProbe(bytes, offset, length)
+                || (behind && DatagramPeek.hasExtension(bytes, offset, length, Family::isUrgent));
+    }
+
+    void add(Runnable work) {
+        queue.add(new Work(work, null));
+    }
+
+    /** Adds the work that handles a datagram. */
+    void add(byte[] datagram, Runnable work) {
+        queue.add(new Work(work, datagram));
+    }
+
+    /** Runs queued work for one time slice. Returns whether more is ready to run. */
+    boolean runSlice() {
+        long end = nanos.getAsLong() + SLICE_NANOS;
+        while (!queue.isEmpty() && nanos.getAsLong() - end < 0 && prepared.isDone()) {
+            if (window == 0) {
+                openWindow();
+            } else {
+                window--;
+                queue.remove().task().run();
+            }
+        }
+        behind = !queue.isEmpty();
+        return behind && prepared.isDone();
+    }
+
+    private void openWindow() {
+        window = Math.min(queue.size(), WINDOW_MAX);
+        List<byte[]> datagrams = new ArrayList<>(window);
+        Iterator<Work> items = queue.iterator();
+        for (int i = 0; i < window; i++) {
+            byte[] datagram = items.next().datagram();
+            if (datagram != null) {
+                datagrams.add(datagram);
+            }
+        }
+        prepared = prepare.apply(datagrams);
+    }
+
+    void clear() {
+        queue.clear();
+        window = 0;
+        behind = false;
+    }
+}

@@ -1,0 +1,82 @@
+package io.murmur.sidecar.host.node;
+
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.host.store.ContentStore;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads large values, which are not gossiped with their keys. A value is stored before the entry that refers
+ * to it is written, and fetched on first read. When space runs out, unreferenced values are swept.
+ */
+final class LargeValues {
+    private final ContentStore contents;
+    private final ContentRequests requests;
+    private final Supplier<View> view;
+
+    LargeValues(ContentStore contents, ContentRequests requests, Supplier<View> view) {
+        this.contents = contents;
+        this.requests = requests;
+        this.view = view;
+    }
+
+    /**
+     * Stores a value, then writes the entry that refers to it.
+     *
+     * @param writeEntry writes the entry, given the value's hash
+     */
+    CompletableFuture<Outcome> write(byte[] value, Function<Hash, CompletableFuture<Outcome>> writeEntry) {
+        Hash content = new Hasher().value(value, 0, value.length);
+        Bytes bytes = Bytes.copyOf(value, 0, value.length);
+        contents.claim(content);
+        if (!contents.put(content, bytes)) {
+            sweep();
+            if (!contents.put(content, bytes)) {
+                contents.release(content);
+                return CompletableFuture.completedFuture(new Outcome.Rejected(WriteRejection.FULL));
+            }
+        }
+        return writeEntry.apply(content).whenComplete((outcome, failure) -> contents.release(content));
+    }
+
+    /**
+     * Completes with a value, or with null if no agent has it.
+     *
+     * @param content the value's hash
+     * @param length the value's length in bytes
+     * @param startFetch starts a fetch from other agents; completes with false if there is none to fetch from
+     */
+    CompletableFuture<@Nullable Bytes> read(
+            Hash content, long length, Supplier<CompletableFuture<Boolean>> startFetch) {
+        Bytes stored = contents.get(content);
+        if (stored != null) {
+            return CompletableFuture.completedFuture(stored);
+        }
+        if (!contents.hasRoom(length)) {
+            sweep();
+        }
+        contents.claim(content);
+        CompletableFuture<Boolean> delivered = requests.await(content);
+        return startFetch
+                .get()
+                .thenCompose(started ->
+                        started && contents.get(content) == null ? delivered : CompletableFuture.completedFuture(false))
+                .<@Nullable Bytes>thenApply(arrived -> contents.get(content))
+                .whenComplete((bytes, failure) -> contents.release(content));
+    }
+
+    /** Removes the values that no entry refers to. */
+    void sweep() {
+        contents.sweep(() -> {
+            View now = view.get();
+            return List.of(now.state(), now.home());
+        });
+    }
+}

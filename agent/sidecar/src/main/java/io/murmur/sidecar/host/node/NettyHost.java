@@ -1,0 +1,465 @@
+package io.murmur.sidecar.host.node;
+
+import io.murmur.config.Config;
+import io.murmur.config.HeapShares;
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.tree.group.TopEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.Identity;
+import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Host;
+import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.sidecar.host.store.ContentStore;
+import io.murmur.sidecar.host.store.RestoredState;
+import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.os.transport.DatagramPort;
+import io.murmur.sidecar.os.transport.LoopTimers;
+import io.murmur.sidecar.os.transport.WallClock;
+import io.murmur.sidecar.trust.pair.Admission;
+import io.murmur.sidecar.trust.pair.HostChannel;
+import io.murmur.sidecar.trust.pair.SecureChannel;
+import io.murmur.sidecar.trust.security.Envelope;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.SealVerifier;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.SignatureCheck;
+import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kernel's {@link Host} on Netty: one agent's socket, timers and clock, all on one event loop. Every datagram
+ * passes through its {@link SecureChannel}. Methods run on the event loop unless noted.
+ */
+final class NettyHost implements Host, DatagramPort.Receiver {
+    private static final System.Logger LOG = System.getLogger("io.murmur.sidecar.node.NettyHost");
+
+    private final Observer observer;
+    private final ContentStore contents;
+    private final OwnerKey owner;
+    private final WallClock clock = new WallClock();
+    private final SecureRandom random = new SecureRandom();
+    private final SecureChannel channel;
+    private final SignatureCheck statements = new VoteSignatures();
+    private final byte[] plain;
+    private final DatagramWriter writer = new DatagramWriter();
+    private final LoopTimers timers;
+    private final Timekeeper time;
+    private final InputLag lag;
+    private final DatagramPort port;
+    private final WriteQueue writes;
+    private final EventLoop loop;
+    private final TreeViewCache treeCache = new TreeViewCache();
+    private final DecisionBoard decisions = new DecisionBoard();
+    private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
+    private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
+    private final SealWorker seals = new SealWorker();
+    private @Nullable Toolkit tools;
+    private int retainedSealsMax;
+    private boolean draining;
+    private boolean writeTimeoutScheduled;
+    private @Nullable Agent agent;
+    private volatile @Nullable View view;
+
+    /** Binds the socket. Datagrams are ignored until {@link #start}. */
+    NettyHost(Config config, Keyring keyring, Admission admission, Store store, EventLoop loop, Observer observer)
+            throws InterruptedException {
+        Config.Transport transport = config.transport();
+        int mtu = transport.mtu().intBytes();
+        this.observer = observer;
+        this.contents = store.contents();
+        this.owner = store.owner();
+        this.loop = loop;
+        this.writes = new WriteQueue(config.api().writeWait().nanos());
+        this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
+        this.channel = new SecureChannel(
+                config, new SecureChannel.Keys(keyring, owner, admission), clock, this::transmit, observer);
+        this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
+        this.lag = new InputLag(loop);
+        this.time = new Timekeeper(clock, timers::wake);
+        this.port = DatagramPort.open(
+                transport.sockets(),
+                loop,
+                new InetSocketAddress(
+                        config.agent().bind().host(), config.agent().bind().port()),
+                transport.receiveBuffer().intBytes(),
+                transport.sendBuffer().intBytes(),
+                this);
+    }
+
+    InetSocketAddress bound() {
+        return port.bound();
+    }
+
+    /** Returns the port's interface for features. Thread-safe. */
+    HostChannel channel() {
+        return new HostChannel(
+                channel,
+                task -> loop.execute(() -> {
+                    guarded(task);
+                    port.flush();
+                }));
+    }
+
+    /** Creates and starts an agent, replacing any previous one. */
+    void start(
+            Identity identity,
+            Config config,
+            Toolkit tools,
+            State state,
+            State home,
+            SeedList seeds,
+            RestoredState restored,
+            Extension.Factory extension) {
+        Roster roster = Roster.of(List.of(identity.member()));
+        Agent running = new Agent(identity, config.settings(), this, tools, roster, state, home, extension);
+        agent = running;
+        this.tools = tools;
+        retainedSealsMax = HeapShares.of(config).seals(Integer.MAX_VALUE);
+        timers.clear();
+        deferred.clear();
+        channel.seeds(seeds.addresses());
+        if (restored.history() != null) {
+            running.sync().restore(restored.history());
+        }
+        running.start(time.now(running), seeds);
+        running.restoreDead(time.now(running), restored.dead());
+        settle();
+    }
+
+    /** Applies the reloadable settings and keys. */
+    void reload(Config config, Keyring keyring) {
+        writes.waitNanosMax(config.api().writeWait().nanos());
+        channel.keyring(keyring);
+    }
+
+    /** Updates the agent's seed addresses. */
+    void seeds(SeedList seeds) {
+        channel.seeds(seeds.addresses());
+        command((agent, now) -> {
+            agent.seeds(now, seeds);
+            return true;
+        });
+    }
+
+    /** Returns the state after the agent's last input, or null before it starts. Thread-safe. */
+    @Nullable
+    View view() {
+        return view;
+    }
+
+    /** Returns the published questions and results. Thread-safe. */
+    DecisionBoard decisions() {
+        return decisions;
+    }
+
+    /** A call into the kernel. */
+    interface Command<T> {
+        T on(Agent agent, long nowNanos);
+    }
+
+    /** Runs a command, then publishes its effects. */
+    <T> T command(Command<T> command) {
+        Agent running = running();
+        T result = command.on(running, time.now(running));
+        settle();
+        return result;
+    }
+
+    /** Submits a write. The future completes once the agent has applied or rejected it. */
+    <T> void write(Command<T> write, CompletableFuture<T> outcome) {
+        Agent running = running();
+        writes.add(running, write, outcome, time.now(running));
+        settle();
+        scheduleWriteTimeout();
+    }
+
+    /** Schedules the timeout of the queued writes, in case no input arrives before then. */
+    private void scheduleWriteTimeout() {
+        if (!writeTimeoutScheduled && !writes.isEmpty()) {
+            writeTimeoutScheduled = true;
+            long delay = Math.max(0, writes.deadlineNanos() - clock.getAsLong());
+            var _ = loop.schedule(this::onWriteTimeout, delay, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void onWriteTimeout() {
+        writeTimeoutScheduled = false;
+        settle();
+        scheduleWriteTimeout();
+    }
+
+    private Agent running() {
+        Agent running = agent;
+        if (running == null) {
+            throw notRunning();
+        }
+        return running;
+    }
+
+    static IllegalStateException notRunning() {
+        return new IllegalStateException("the agent is not running");
+    }
+
+    /** Stops the agent without notifying other members. */
+    void stop() {
+        agent = null;
+        deferred.clear();
+        seals.stop();
+        writes.abandon();
+        timers.stop();
+    }
+
+    /** Closes the socket. Blocks, so it must not run on the event loop. */
+    void closePort() {
+        port.close();
+    }
+
+    // --- inputs ----------------------------------------------------------------------------------------------------
+
+    @Override
+    public void received(InetSocketAddress from, byte[] bytes, int offset, int length) {
+        Agent running = agent;
+        if (running == null) {
+            return;
+        }
+        lag.onDatagram();
+        guarded(() -> {
+            if (channel.receive(from, bytes, offset, length)) {
+                Envelope opened = channel.opened();
+                receive(running, Addresses.of(from), opened.sentMillis(), opened.plain(), opened.length());
+            }
+        });
+    }
+
+    private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
+        long arrived = clock.getAsLong();
+        long lagNanos = lag.onOverdue(timers.overdueNanos(arrived));
+        if (deferred.isBypassedBy(plain, Envelope.STAMP_BYTES, length)) {
+            input(
+                    lagNanos,
+                    () -> running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length));
+        } else if (deferred.isFull()) {
+            observer.receiveDropped(length);
+        } else {
+            byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
+            deferred.add(bytes, () -> {
+                long now = time.now(running);
+                input(lagNanos + now - arrived, () -> running.receive(now, sender, sentMillis, bytes, 0, length));
+            });
+        }
+    }
+
+    /** Runs an input that has waited for some time. */
+    private void input(long lagNanos, Runnable input) {
+        lag.nanos(lagNanos);
+        guarded(input);
+        lag.nanos(0);
+    }
+
+    /** Verifies the seals in a window of deferred datagrams, and resumes the work if it had to wait for that. */
+    private CompletableFuture<?> verifySeals(List<byte[]> datagrams) {
+        CompletableFuture<Void> verified = seals.verify(datagrams, running().state(), Objects.requireNonNull(tools));
+        if (!verified.isDone()) {
+            var _ = verified.whenCompleteAsync((_, _) -> drained(), loop);
+        }
+        return verified;
+    }
+
+    /** Runs deferred work for one time slice, then yields so that the event loop can read probes. */
+    private void drainDeferred() {
+        draining = false; // if an Error escapes, the next read must still restart the work
+        draining = deferred.runSlice();
+        if (draining) {
+            // a plain task would run before the event loop polls the socket; a timer runs after it
+            var _ = loop.schedule(
+                    () -> {
+                        drainDeferred();
+                        settle();
+                    },
+                    0,
+                    TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** Logs an exception, so that one bad input does not stop the agent's timers and socket. */
+    private static void guarded(Runnable input) {
+        try {
+            input.run();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.ERROR, "the agent failed to handle an input; please report this", e);
+        }
+    }
+
+    @Override
+    public void drained() {
+        if (!draining) {
+            drainDeferred();
+        }
+        settle();
+    }
+
+    private void fire(long token, long lateNanos) {
+        Agent running = agent;
+        if (running == null) {
+            return;
+        }
+        var _ = lag.onOverdue(lateNanos);
+        Runnable timer = () -> input(lateNanos, () -> running.fire(time.now(running), token));
+        if (Timer.kind(token) == Timer.SUSPICION && !deferred.isEmpty()) {
+            deferred.add(timer); // the member's response may already be in the queue
+        } else {
+            timer.run();
+        }
+    }
+
+    /**
+     * Finishes a batch of inputs: applies queued writes, publishes the view, notifies observers and writers, and
+     * flushes the socket. In this order, an observer can read a change as soon as it is notified, and a leader that
+     * hands over stops appearing as leader before its successor hears of it.
+     */
+    private void settle() {
+        Agent running = agent;
+        if (running != null) {
+            writes.drain(running, time.now(running));
+            publishView(running);
+            observer.viewPublished();
+            writes.removeFinished().forEach(WriteQueue.Finished::complete);
+        }
+        port.flush();
+    }
+
+    private void publishView(Agent running) {
+        decisions.refresh(running);
+        View previous = view;
+        TreeView tree = treeCache.get(running, clock.getAsLong());
+        if (previous == null || !previous.isCurrent(running, tree)) {
+            View now = View.of(running, tree);
+            view = now;
+            if (tools != null && tools.verifier() instanceof SealVerifier verifier) {
+                verifier.retainShared(now.synchronised() ? 0 : retainedSealsMax);
+            }
+            if (tree != null && previous != null && leadersDiffer(tree, previous.tree())) {
+                leadershipListeners.forEach(Runnable::run);
+            }
+        }
+    }
+
+    private static boolean leadersDiffer(TreeView now, @Nullable TreeView before) {
+        return before == null
+                || !Leadership.of(now).equals(Leadership.of(before))
+                || !now.leader().equals(before.leader())
+                || !now.lost().equals(before.lost());
+    }
+
+    /**
+     * Adds a listener that runs on the event loop whenever a leader, its lease or the lost groups change.
+     * Thread-safe.
+     */
+    void addLeadershipListener(Runnable listener) {
+        leadershipListeners.add(listener);
+    }
+
+    void removeLeadershipListener(Runnable listener) {
+        leadershipListeners.remove(listener);
+    }
+
+    /** Returns the longest stall of the event loop since the last call. Thread-safe. */
+    long takeStallNanos() {
+        return lag.takePeakNanos();
+    }
+
+    /** Returns the agent's time. Thread-safe. */
+    long nowNanos() {
+        return clock.getAsLong();
+    }
+
+    /** Converts the agent's time to wall-clock milliseconds. Thread-safe. */
+    long wallMillis(long nanos) {
+        return (nanos + clock.offsets().wallAheadNanos()) / 1_000_000;
+    }
+
+    // --- outputs ---------------------------------------------------------------------------------------------------
+
+    @Override
+    public DatagramWriter lend(Endpoint to) {
+        writer.lend(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
+        return writer;
+    }
+
+    @Override
+    public void send(Endpoint to, DatagramWriter datagram) {
+        channel.send(to.address(), datagram.bytes(), datagram.offset(), datagram.length());
+    }
+
+    private boolean transmit(InetSocketAddress to, byte[] bytes, int offset, int length) {
+        return port.send(to, bytes, offset, length);
+    }
+
+    @Override
+    public long lagNanos() {
+        return lag.nanos();
+    }
+
+    @Override
+    public boolean provesSenders() {
+        return channel.provesSenders();
+    }
+
+    @Override
+    public void schedule(long delayNanos, long token) {
+        timers.add(delayNanos, token);
+    }
+
+    @Override
+    public @Nullable Bytes content(Hash content) {
+        return content.equals(PublicKeyContent.of(owner.id())) ? owner.publicKey() : contents.get(content);
+    }
+
+    @Override
+    public long nonce(long fallback) {
+        return random.nextLong();
+    }
+
+    @Override
+    public Bytes sign(Hash statement) {
+        return Bytes.of(owner.seal(statement));
+    }
+
+    @Override
+    public boolean isSigned(Hash statement, long signer, Bytes signature) {
+        return OwnerKey.isSeal(statement, signer, signature, statements);
+    }
+
+    @Override
+    public void observe(Event event) {
+        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes)) {
+            contents.put(content, bytes);
+        }
+        if (event instanceof TreeEvent || event instanceof TopEvent) {
+            treeCache.invalidate();
+        }
+        observer.event(event);
+    }
+}

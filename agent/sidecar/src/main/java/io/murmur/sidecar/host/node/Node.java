@@ -1,0 +1,492 @@
+package io.murmur.sidecar.host.node;
+
+import io.murmur.config.Config;
+import io.murmur.crdt.MergingValues;
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.gossip.Convergence;
+import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Writer;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.host.store.RestoredState;
+import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.host.write.Condition;
+import io.murmur.sidecar.host.write.Creation;
+import io.murmur.sidecar.host.write.Writes;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.os.transport.Links;
+import io.murmur.sidecar.trust.pair.Admission;
+import io.murmur.sidecar.trust.pair.HostChannel;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.voting.Decisions;
+import io.murmur.voting.census.Censuses;
+import io.murmur.voting.chain.VoteOutcome;
+import io.netty.channel.EventLoop;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
+public final class Node implements AutoCloseable {
+    private volatile Config config;
+    private final EventLoop loop;
+    private final Store store;
+    private final NettyHost host;
+    private final AgentStart start;
+    private final Seeds seeds;
+
+    private final BackgroundTasks tasks;
+    private final LargeValues values;
+    private final OpenRequests requests;
+    private final NetworkWatch network;
+    private final PatternWatch patterns;
+    private final Troubles troubles;
+    private final Durability durability;
+    private final CompletableFuture<Void> left;
+    private volatile Member self;
+    private volatile boolean stopped;
+    /** Confined to the resolver's thread. */
+    private @Nullable SeedList appliedSeeds;
+
+    private Node(
+            Config config,
+            EventLoop loop,
+            Store store,
+            NettyHost host,
+            AgentStart start,
+            Member self,
+            NodeObservers observers,
+            Troubles troubles) {
+        this.config = config;
+        this.loop = loop;
+        this.store = store;
+        this.host = host;
+        this.start = start;
+        this.seeds = observers.seeds();
+
+        this.self = self;
+        this.tasks = observers.tasks();
+        this.values = new LargeValues(store.contents(), observers.requests().contents(), this::view);
+        this.requests = observers.requests();
+        this.network = observers.network();
+        this.patterns = observers.patterns();
+        this.troubles = troubles;
+        this.durability = new Durability(config.store(), store, troubles);
+        this.left = observers.left();
+    }
+
+    /**
+     * Starts an agent. On return, its socket is bound and it is contacting its seeds.
+     *
+     * @param loop runs the agent; several agents may share one
+     * @param store closed with the node
+     * @param troubles receives the agent's health problems
+     */
+    public static Node start(
+            Config config,
+            Keyring keyring,
+            Store store,
+            EventLoop loop,
+            List<Observer> observers,
+            Troubles troubles,
+            Admission admission)
+            throws InterruptedException {
+        NodeObservers own = NodeObservers.of(config, store, troubles);
+        RestoredState restored = store.restored();
+        NettyHost host = new NettyHost(config, keyring, admission, store, loop, own.after(observers, config, troubles));
+        try {
+            SeedList first = own.seeds().resolve();
+            AdvertisedAddress address = AdvertisedAddress.of(
+                            config.agent().advertise(), host.bound(), first.addresses(), Links.now())
+                    .log();
+            AgentStart start =
+                    new AgentStart(config, store, host, ExtensionFactory.of(config, store, host.decisions()));
+            Member self = start.self(address.address(), Member.following(restored.incarnation()));
+            store.saveIncarnation(self.incarnation());
+            Node node = new Node(config, loop, store, host, start, self, own, troubles);
+            own.identity().onGone(() -> own.tasks().onResolver(node::resume));
+            loop.submit(() -> start.start(self, restored, first)).sync();
+            own.patterns().start(() -> node.view().roster().live());
+            store.track(() -> node.view().savedState());
+            own.tasks().start(node, own.seeds(), address, config);
+            return node;
+        } catch (RuntimeException | InterruptedException e) {
+            host.closePort();
+            throw e;
+        }
+    }
+
+    /** Returns the name of an agent with this configuration. */
+    public static String name(Config config) {
+        return AgentName.of(config.agent().name(), Member.NAME_BYTES_MAX);
+    }
+
+    /**
+     * Restarts an agent that went silent for a duplicate identity, now that the duplicate is gone. Blocks, so it must
+     * not run on the event loop.
+     */
+    private void resume() {
+        View last = view();
+        if (stopped || last.lifecycle() != Lifecycle.SILENT) {
+            return;
+        }
+        RestoredState restored = last.restored(self);
+        Member next = self.with(Member.following(restored.incarnation()), Status.ALIVE);
+        store.saveIncarnation(next.incarnation());
+        SeedList first = seeds.resolve();
+        appliedSeeds = first;
+        onLoop(
+                () -> {
+                    if (!stopped) {
+                        self = next;
+                        start.start(next, restored, first);
+                    }
+                },
+                new CompletableFuture<>());
+    }
+
+    // --- state -----------------------------------------------------------------------------------------------------
+
+    /** Returns the agent's member record, with the incarnation it started with. */
+    public Member self() {
+        return self;
+    }
+
+    /** Returns the identity under which owned keys list this agent as a writer. */
+    public Writer writer() {
+        return store.owner().writer();
+    }
+
+    public Bytes publicKey() {
+        return store.owner().publicKey();
+    }
+
+    /** Returns whether the agent has ever joined its swarm. Until then, a missing key proves nothing. */
+    public boolean hasJoined() {
+        return seeds.joined();
+    }
+
+    public Config config() {
+        return config;
+    }
+
+    public HostChannel channel() {
+        return host.channel();
+    }
+
+    public NetworkWatch network() {
+        return network;
+    }
+
+    public PatternWatch patterns() {
+        return patterns;
+    }
+
+    /**
+     * Applies the reloadable settings and keys. Completes when they are in effect.
+     *
+     * @param next a configuration that differs from {@link #config()} only in reloadable settings
+     */
+    public CompletableFuture<Void> reload(Config next, Keyring keyring) {
+        config = next;
+        seeds.configure(next.agent().join());
+        tasks.onResolver(() -> seeds(seeds.resolve()));
+        if (seeds.hasNames()) {
+            tasks.resolvePeriodically(next);
+        }
+        CompletableFuture<Void> applied = new CompletableFuture<>();
+        onLoop(
+                () -> {
+                    host.reload(next, keyring);
+                    applied.complete(null);
+                },
+                applied);
+        return applied;
+    }
+
+    public Durability durability() {
+        return durability;
+    }
+
+    public Troubles troubles() {
+        return troubles;
+    }
+
+    /** Returns an immutable snapshot of the agent's current state. */
+    public View view() {
+        View view = host.view();
+        if (view == null) {
+            throw new IllegalStateException("a started node always has a view");
+        }
+        return view;
+    }
+
+    /** Returns the agent's time in nanoseconds. It is monotonic and includes time spent suspended. */
+    public long nowNanos() {
+        return host.nowNanos();
+    }
+
+    /** Returns the longest time by which the agent was late since the last call. */
+    public long takeStallNanos() {
+        return host.takeStallNanos();
+    }
+
+    /** Converts the agent's time to milliseconds since the Unix epoch. */
+    public long wallMillis(long nanos) {
+        return host.wallMillis(nanos);
+    }
+
+    /**
+     * Adds a listener that is called when the group's leader changes or renews its lease. It runs on the event loop and
+     * must not block. It must detect lease expiry itself, because the event loop may stall.
+     */
+    public void addLeadershipListener(Runnable listener) {
+        host.addLeadershipListener(listener);
+    }
+
+    public void removeLeadershipListener(Runnable listener) {
+        host.removeLeadershipListener(listener);
+    }
+
+    // --- commands --------------------------------------------------------------------------------------------------
+
+    public Writes writes() {
+        return new Writes(this::write);
+    }
+
+    /** Writes a value. Completes once the write is visible to local reads. */
+    public CompletableFuture<Outcome> put(byte[] key, byte[] value, Scope scope) {
+        return writes().put(key, value, scope, Condition.NONE, Creation.UNTRACED);
+    }
+
+    /** Writes a large value, which is gossiped by reference. */
+    public CompletableFuture<Outcome> putLarge(
+            byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation) {
+        return values.write(value, content -> {
+            EntryDraft.LargeValue reference = new EntryDraft.LargeValue(content, value.length);
+            return writes().write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition, creation);
+        });
+    }
+
+    /** Completes with a reference's value, fetched from another agent if necessary, or with null if no agent has it. */
+    public CompletableFuture<@Nullable Bytes> content(Entry reference) {
+        return values.read(
+                reference.reference(),
+                reference.referenceBytes(),
+                () -> execute((agent, now) -> agent.fetch(now, reference)));
+    }
+
+    /** Fetches a member's public key and completes with its writer identity, or with null if it does not respond. */
+    public CompletableFuture<@Nullable Writer> writer(long member) {
+        return values.read(
+                        PublicKeyContent.of(member),
+                        PublicKeyContent.BYTES,
+                        () -> execute((agent, now) -> agent.fetchKey(now, member)))
+                .<@Nullable Writer>thenApply(key -> key == null ? null : OwnerKey.writerOf(key));
+    }
+
+    /** Removes the large values that no entry refers to. */
+    void sweep() {
+        values.sweep();
+    }
+
+    /**
+     * Completes with the number of agents known to have one of this agent's entries, including itself, once it reaches
+     * {@code wanted} or the timeout passes.
+     */
+    public CompletableFuture<Integer> awaitCopies(Entry entry, int wanted, long timeoutNanos) {
+        return CopyWaiter.await(host, loop, entry, wanted, timeoutNanos);
+    }
+
+    /**
+     * Estimates how far the group has converged on the entry with a key hash. Completes with null if there is no data.
+     */
+    public CompletableFuture<Convergence.@Nullable Estimate> convergence(Hash keyHash) {
+        return execute((agent, now) -> agent.convergence(keyHash));
+    }
+
+    public OpenQueries queries() {
+        return requests.queries();
+    }
+
+    public Gathers gathers() {
+        return new Gathers(this, requests.gathers());
+    }
+
+    /** Counts the swarm's agents, and those that have the same state. */
+    public CompletableFuture<Counted> count() {
+        CompletableFuture<Counted> result = new CompletableFuture<>();
+        onLoop(() -> host.command((agent, now) -> requests.counts().start(agent, now, result)), result);
+        return result;
+    }
+
+    /** Updates the agent's seed addresses. Runs on the resolver's thread. */
+    void seeds(SeedList seeds) {
+        if (!seeds.equals(appliedSeeds)) {
+            appliedSeeds = seeds;
+            // failure is ignored: a stopped agent needs no seeds
+            onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
+        }
+    }
+
+    /** Reports a refusal to the agent's observers, as its kernel does. */
+    public void refuse(long member, Refusal reason) {
+        onLoop(() -> host.observe(new Refused(member, reason)), new CompletableFuture<>());
+    }
+
+    /** Takes a dead member out of service. Completes with whether it is now out of service. */
+    public CompletableFuture<Boolean> dismiss(long member) {
+        return execute((agent, now) -> agent.dismiss(now, member));
+    }
+
+    /** Forgets a lost group throughout the swarm. Completes with false if it is not lost. */
+    public CompletableFuture<Boolean> forgetGroup(long group) {
+        return execute((agent, now) -> agent.extension() instanceof Hierarchy tree && tree.forgetGroup(now, group));
+    }
+
+    /** Returns the published questions and results, which stay empty in a swarm without voting. */
+    public DecisionBoard decisions() {
+        return host.decisions();
+    }
+
+    /** A call into the agent's decision protocol. */
+    @FunctionalInterface
+    public interface DecisionCommand<T> {
+        T apply(Decisions decisions, long nowNanos);
+    }
+
+    /** Runs a command on the decision protocol. Fails in a swarm without voting, and while the agent is silent. */
+    public <T> CompletableFuture<T> decide(DecisionCommand<T> command) {
+        return execute((agent, now) -> {
+            Decisions decisions = DecisionBoard.of(agent);
+            // a silent agent shares its key pair with a duplicate, which may vote differently
+            if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
+                throw NettyHost.notRunning();
+            }
+            return command.apply(decisions, now);
+        });
+    }
+
+    /** Casts this agent's ballot. The event loop waits only briefly for the disk, so a slow save is retried once. */
+    public CompletableFuture<VoteOutcome> vote(Hash question, int choice) {
+        return durability.withRetry(
+                () -> decide((decisions, now) -> decisions.vote(now, question, choice)),
+                outcome -> outcome == VoteOutcome.NOT_SAVED);
+    }
+
+    /** Runs a command on the agent's censuses, and again after a sync if its result says that the disk was slow. */
+    public <T> CompletableFuture<T> census(BiFunction<Censuses, Long, T> command, Predicate<T> isLate) {
+        return durability.withRetry(() -> execute((agent, now) -> DecisionBoard.apply(agent, now, command)), isLate);
+    }
+
+    /** Leaves the swarm. Completes when the other members have been notified. */
+    public CompletableFuture<Void> leave() {
+        CompletableFuture<Boolean> leaving = execute((agent, now) -> {
+            agent.leave(now);
+            return true;
+        });
+        return leaving.thenCompose(requested -> left);
+    }
+
+    /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */
+    public <T extends @Nullable Object> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
+        CompletableFuture<T> result = execute(command::apply);
+        var _ = result.thenRun(tasks::saveSoon); // an addition to a counter may not change the view
+        return result;
+    }
+
+    /** Runs a command on the event loop. */
+    <T extends @Nullable Object> CompletableFuture<T> execute(NettyHost.Command<T> command) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        onLoop(() -> result.complete(host.command(command)), result);
+        return result;
+    }
+
+    /** Runs a command that writes, once the agent is ready. Completes as {@code store.sync} demands. */
+    public <T> CompletableFuture<T> write(BiFunction<Agent, Long, T> command) {
+        NotPersistedException rejection = durability.rejection();
+        if (rejection != null) {
+            return CompletableFuture.failedFuture(rejection);
+        }
+        CompletableFuture<T> outcome = new CompletableFuture<>();
+        onLoop(() -> host.write(command::apply, outcome), outcome);
+        return outcome.thenCompose(applied -> {
+            tasks.saveSoon(); // an addition to a counter may not change the view
+            return durability.acknowledge(applied);
+        });
+    }
+
+    /** Writes the additions to counters that are only in memory. Completes as {@code store.sync} demands. */
+    public CompletableFuture<Boolean> flushCounters() {
+        return execute((agent, now) -> MergingValues.of(agent).flush(agent, now))
+                .thenCompose(durability::synced);
+    }
+
+    private void onLoop(Runnable task, CompletableFuture<?> result) {
+        try {
+            loop.execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException e) {
+                    result.completeExceptionally(e);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    public boolean running() {
+        return !stopped;
+    }
+
+    /** Stops as a crash would: other members are not notified, and unsaved data is lost. */
+    public void kill() {
+        stop();
+        store.abandon();
+    }
+
+    /** Saves the agent's state and stops. Call {@link #leave} first to notify the other members. */
+    @Override
+    public void close() {
+        if (stopped) {
+            return;
+        }
+        try {
+            stop();
+        } finally {
+            store.close();
+        }
+    }
+
+    private void stop() {
+        stopped = true;
+        tasks.stop();
+        loop.submit(host::stop).syncUninterruptibly();
+        host.closePort();
+    }
+
+    /** Returns the agent's name, id and address in human-readable form. */
+    @Override
+    public String toString() {
+        return self.name() + " " + HexFormat.of().toHexDigits(self.id()) + " at " + Addresses.text(self.address());
+    }
+}

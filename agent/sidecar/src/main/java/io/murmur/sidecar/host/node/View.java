@@ -1,0 +1,178 @@
+package io.murmur.sidecar.host.node;
+
+import io.murmur.crdt.MergingExtension;
+import io.murmur.crdt.part.Parts;
+import io.murmur.hierarchical.agent.LegacyAware;
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.sidecar.host.store.RestoredState;
+import io.murmur.sidecar.host.store.SavedState;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable snapshot of an agent's state, safe to read from any thread.
+ *
+ * @param state the replicated entries
+ * @param home the entries of scope {@code agent}, which are not replicated
+ * @param dead the dead members that the agent still waits for
+ * @param lastVersion the highest version that it has issued or seen
+ * @param ends identifies expired entries, which readers must not see
+ * @param tree the agent's view of the group tree, or null in a flat swarm
+ * @param legacy the evidence of agents that look for tags and services under scope {@code swarm}; empty if there are none
+ * @param indexed null if the agent has never had a part of a value that merges
+ * @param synchronised whether the agent has had its peers' state at least once since it started
+ * @param setAside the entries that are missing from {@code state} while the agent follows a watermark, or null
+ */
+public record View(
+        State state,
+        State home,
+        Roster roster,
+        List<Departure> dead,
+        Lifecycle lifecycle,
+        long lastVersion,
+        ExpiryIndex ends,
+        @Nullable TreeView tree,
+        List<LegacyEvidence> legacy,
+        @Nullable Parts indexed,
+        boolean synchronised,
+        History history,
+        @Nullable State setAside) {
+    private static final int CONTACTS_MAX = 3;
+
+    static View of(Agent agent, @Nullable TreeView tree) {
+        return new View(
+                agent.state(),
+                agent.home(),
+                agent.roster(),
+                agent.dead(),
+                agent.lifecycle(),
+                agent.lastVersion(),
+                agent.expiries(),
+                tree,
+                legacyOf(agent),
+                agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
+                agent.sync().isSynchronised(),
+                agent.sync().history(),
+                agent.setAside());
+    }
+
+    /** Returns the parts of the values that merge in {@link #state}. */
+    public Parts parts() {
+        return indexed == null ? Parts.NONE : indexed;
+    }
+
+    private static List<LegacyEvidence> legacyOf(Agent agent) {
+        return agent.extension() instanceof LegacyAware aware ? aware.legacyEvidence() : List.of();
+    }
+
+    /** Returns the leader of the agent's own group, or null in a flat swarm. */
+    public @Nullable Leadership leadership() {
+        return tree == null ? null : Leadership.of(tree);
+    }
+
+    /** Returns the part that is persisted for the next run. */
+    SavedState savedState() {
+        // members that leave at the same time may be restarting too, and the group needs them to elect a leader
+        boolean keepsPeers = tree != null && lifecycle.leaving();
+        return new SavedState(stateToSave(), home, roster, contacts(), keepsPeers, dead, lastVersion, history);
+    }
+
+    private State stateToSave() {
+        return setAside == null ? state : state.including(setAside);
+    }
+
+    /** Returns the lifecycle, except that the agent counts as joining until it has the swarm's entries. */
+    public Lifecycle stage() {
+        return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
+    }
+
+    /** Returns true only if both views have the same {@link #savedState}. Heartbeats alone do not change that. */
+    @SuppressWarnings("ReferenceEquality") // equals would hash the states
+    boolean savesTheSameAs(View other) {
+        return state == other.state
+                && home == other.home
+                && roster == other.roster
+                && lifecycle == other.lifecycle
+                && lastVersion == other.lastVersion
+                && setAside == other.setAside
+                && history.equals(other.history)
+                && dead.equals(other.dead)
+                && contacts().equals(other.contacts());
+    }
+
+    /** Returns the first nodes of the highest units, through which the groups find each other after all restart. */
+    private List<Address> contacts() {
+        return tree == null
+                ? List.of()
+                : tree.tree().chain().reversed().stream()
+                        .flatMap(unit -> unit.nodes().stream())
+                        .filter(node -> {
+                            Member peer = roster.find(node.id());
+                            return peer == null || peer.status() == Status.LEFT;
+                        })
+                        .map(Contact::address)
+                        .distinct()
+                        .limit(CONTACTS_MAX)
+                        .toList();
+    }
+
+    /** Returns the state from which the agent {@code self} can restart within this process. */
+    RestoredState restored(Member self) {
+        List<Entry> entries = new ArrayList<>();
+        stateToSave().trie().forEach(entries::add);
+        home.trie().forEach(entries::add);
+        Member known = roster.find(self.id());
+        long incarnation = (known == null ? self : known).incarnation();
+        return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), dead, entries, history);
+    }
+
+    /** Returns the state that contains a scope's entries. */
+    public State of(Scope scope) {
+        return scope == Scope.AGENT ? home : state;
+    }
+
+    /** Returns the visible entry with a key hash ({@link Scope#position}), or null if there is none. */
+    public @Nullable Entry find(Scope scope, Hash keyHash) {
+        Entry entry = of(scope).get(keyHash);
+        return entry == null || !isVisible(entry) ? null : entry;
+    }
+
+    /** Returns whether readers may see an entry, which must be neither a tombstone nor expired. */
+    public boolean isVisible(Entry entry) {
+        return !entry.isTombstone() && !ends.isExpired(entry);
+    }
+
+    /**
+     * Returns whether this snapshot is still current. Compares by identity, because hashing would cost more than a
+     * redundant snapshot.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isCurrent(Agent agent, @Nullable TreeView currentTree) {
+        return tree == currentTree
+                && state == agent.state()
+                && home == agent.home()
+                && ends == agent.expiries()
+                && roster == agent.roster()
+                && lifecycle == agent.lifecycle()
+                && synchronised == agent.sync().isSynchronised()
+                && history.endMillis() == agent.sync().sharedMillis()
+                && setAside == agent.setAside()
+                && legacy.equals(legacyOf(agent));
+    }
+}

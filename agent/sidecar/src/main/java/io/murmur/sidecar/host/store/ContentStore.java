@@ -1,0 +1,131 @@
+package io.murmur.sidecar.host.store;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Kind;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A size-bounded, content-addressed store of large values, both written locally and fetched from other agents. A sweep
+ * removes those that no entry refers to. Thread-safe.
+ */
+public final class ContentStore {
+    private final long bytesMax;
+    private final Runnable onChange;
+    private final Map<Hash, Bytes> values = new HashMap<>();
+
+    /** Reference counts of the values that callers need although no entry may refer to them yet. */
+    private final Map<Hash, Integer> claims = new HashMap<>();
+
+    /** The values that the current sweep may remove. Storing or claiming a value takes it out of this set. */
+    private Set<Hash> candidates = new HashSet<>();
+
+    private long bytes;
+
+    private final Object sweeping = new Object();
+    private final AtomicLong sweeps = new AtomicLong();
+
+    /** @param bytesMax the maximum total size of all values */
+    ContentStore(long bytesMax, Runnable onChange) {
+        this.bytesMax = bytesMax;
+        this.onChange = onChange;
+    }
+
+    public synchronized @Nullable Bytes get(Hash content) {
+        return values.get(content);
+    }
+
+    /** Stores a value. Returns false if it does not fit. */
+    public synchronized boolean put(Hash content, Bytes value) {
+        candidates.remove(content);
+        if (!values.containsKey(content) && !hasRoom(value.length())) {
+            return false;
+        }
+        restore(content, value);
+        onChange.run();
+        return true;
+    }
+
+    public synchronized boolean hasRoom(long length) {
+        return bytes + length <= bytesMax;
+    }
+
+    /** Stores a value from the previous run, even if it exceeds the size limit. */
+    synchronized void restore(Hash content, Bytes value) {
+        bytes += values.put(content, value) == null ? value.length() : 0;
+    }
+
+    /**
+     * Protects a value from sweeps until the matching {@link #release}. Callers claim a value before they write its
+     * entry, and while they read it.
+     */
+    public synchronized void claim(Hash content) {
+        candidates.remove(content);
+        claims.merge(content, 1, Integer::sum);
+    }
+
+    public synchronized void release(Hash content) {
+        claims.computeIfPresent(content, (claimed, times) -> times == 1 ? null : times - 1);
+    }
+
+    /** Returns a copy of the set of stored hashes. */
+    synchronized Set<Hash> hashes() {
+        return new HashSet<>(values.keySet());
+    }
+
+    /**
+     * Removes the values that are neither claimed nor referenced by an entry. Callers that are waiting together share
+     * one sweep.
+     *
+     * @param states supplies the agent's current states
+     */
+    public void sweep(Supplier<List<State>> states) {
+        long seen = sweeps.get();
+        synchronized (sweeping) {
+            if (sweeps.get() > seen) {
+                return; // another sweep has started since this call
+            }
+            sweeps.incrementAndGet();
+            Set<Hash> unused = markCandidates();
+            if (unused.isEmpty()) {
+                return;
+            }
+            for (State state : states.get()) {
+                state.trie().forEach(entry -> {
+                    if (entry.kind() == Kind.REFERENCE) {
+                        unused.remove(entry.reference());
+                    }
+                });
+            }
+            drop(unused);
+        }
+    }
+
+    /**
+     * Marks the candidates before the entries are read. A value stored later may belong to an entry that this sweep
+     * misses.
+     */
+    private synchronized Set<Hash> markCandidates() {
+        candidates = hashes();
+        candidates.removeAll(claims.keySet());
+        return new HashSet<>(candidates);
+    }
+
+    private synchronized void drop(Set<Hash> unused) {
+        candidates.retainAll(unused);
+        for (Hash content : candidates) {
+            Bytes value = values.remove(content);
+            bytes -= value == null ? 0 : value.length();
+            onChange.run();
+        }
+        candidates.clear();
+    }
+}

@@ -1,0 +1,114 @@
+package io.murmur.sidecar.host.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An agent's data directory. It contains the store's file, and a version file with the store's last synced version. A
+ * truncated store opens as an older version of itself, which only the version file reveals.
+ *
+ * @param scheme the prefix of file names passed to H2, which selects its file system
+ */
+record DataDirectory(Path path, String scheme) {
+    private static final String FILE = "agent.mv";
+    private static final String VERSION_FILE = "agent.version";
+    private static final int HEADER_BYTES = 4_096;
+    private static final Pattern CLEAN_HEADER =
+            Pattern.compile("\\A[^\n]*\\bclean:1,[^\n]*\\bversion:([0-9a-f]{1,15})\\b");
+
+    Path file() {
+        return path.resolve(FILE);
+    }
+
+    /** Returns the temporary name of a new file, so that a crash never leaves a partial file under the final name. */
+    Path temporaryFile() {
+        return path.resolve(FILE + ".new");
+    }
+
+    /** Returns the name to which an unreadable file is moved. */
+    Path damaged() {
+        return path.resolve(FILE + ".damaged");
+    }
+
+    Path versionFile() {
+        return path.resolve(VERSION_FILE);
+    }
+
+    String name(Path file) {
+        return scheme + file;
+    }
+
+    /** Creates an empty file that only its owner can read, because it will contain a secret. */
+    static void touch(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        Files.createFile(file);
+        restrict(file);
+    }
+
+    static void restrict(Path file) throws IOException {
+        if (Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
+    /** Atomically renames the temporary file to its final name. */
+    void publish() throws IOException {
+        Files.deleteIfExists(versionFile());
+        Files.move(temporaryFile(), file(), StandardCopyOption.ATOMIC_MOVE);
+        sync();
+    }
+
+    /** Syncs the directory, or a new file might be missing after a power failure. Not every system supports this. */
+    private void sync() {
+        try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
+            directory.force(true);
+        } catch (IOException unsupported) {
+            return;
+        }
+    }
+
+    /**
+     * Records that this version is on disk. Failure is harmless, because the previous record is still a lower bound.
+     */
+    void recordVersion(long version) {
+        ByteBuffer text = StandardCharsets.US_ASCII.encode("%019d\n".formatted(version));
+        try (FileChannel channel =
+                FileChannel.open(versionFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            channel.write(text, 0);
+        } catch (IOException unimportant) {
+            return;
+        }
+    }
+
+    /** Returns the minimum version that the file must have, or 0 if unknown. */
+    long versionMin() {
+        try {
+            return Long.parseLong(
+                    Files.readString(versionFile(), StandardCharsets.US_ASCII).strip());
+        } catch (IOException | NumberFormatException none) {
+            return headerVersion();
+        }
+    }
+
+    /** Reads the version from the header of a cleanly closed file. */
+    private long headerVersion() {
+        try (InputStream file = Files.newInputStream(file())) {
+            Matcher header =
+                    CLEAN_HEADER.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
+            return header.find() ? Long.parseLong(header.group(1), 16) : 0;
+        } catch (IOException | NumberFormatException unreadable) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.murmur.sidecar.host.store;
+
+import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.voting.chain.DecisionStore;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** An in-memory store. Every run is a new agent with a new identity. */
+public final class EphemeralStore implements Store {
+    private final ContentStore contents;
+    private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
+    private final ElectionStore elections =
+            new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, () -> {}, this);
+    private final StoredDecisions decisions = StoredDecisions.ephemeral();
+
+    /**
+     * Creates an empty store with a new key pair.
+     *
+     * @param contentBytesMax the maximum total size of large values
+     */
+    public EphemeralStore(long contentBytesMax) {
+        contents = new ContentStore(contentBytesMax, () -> {});
+    }
+
+    @Override
+    public ContentStore contents() {
+        return contents;
+    }
+
+    @Override
+    public OwnerKey owner() {
+        return owner;
+    }
+
+    @Override
+    public ElectionStore elections() {
+        return elections;
+    }
+
+    @Override
+    public DecisionStore decisions() {
+        return decisions;
+    }
+
+    @Override
+    public RestoredState restored() {
+        return RestoredState.NOTHING;
+    }
+
+    @Override
+    public void saveIncarnation(long incarnation) {}
+
+    @Override
+    public void track(Supplier<SavedState> agent) {}
+
+    @Override
+    public void onChange(Runnable listener) {}
+
+    @Override
+    public boolean isAtRest() {
+        return true;
+    }
+
+    @Override
+    public void save() {}
+
+    @Override
+    public CompletableFuture<Void> saved() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public void abandon() {}
+}

@@ -1,0 +1,30 @@
+package io.murmur.sidecar.host.store;
+
+import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.State;
+import java.util.List;
+
+/**
+ * The part of a running agent's state that is persisted for its next run.
+ *
+ * @param state the replicated entries
+ * @param home the entries of scope {@code agent}, which are not replicated
+ * @param roster the members that it knows
+ * @param contacts the addresses of a few agents of other groups, in a tree
+ * @param keepsPeers whether the saved addresses stay as they are
+ * @param dead the dead members that it still waits for
+ * @param lastVersion the highest version that it has issued or seen
+ * @param history the periods in which other agents had its entries
+ */
+public record SavedState(
+        State state,
+        State home,
+        Roster roster,
+        List<Address> contacts,
+        boolean keepsPeers,
+        List<Departure> dead,
+        long lastVersion,
+        History history) {}

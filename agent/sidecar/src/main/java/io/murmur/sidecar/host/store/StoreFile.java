@@ -1,0 +1,327 @@
+package io.murmur.sidecar.host.store;
+
+import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open H2 MVStore file. States are immutable tries, so diffing against the last one written costs time proportional
+ * to the change. The first write after opening compares everything. H2 closes the file after a failure, so the caller
+ * needs a new instance. Not thread-safe.
+ */
+final class StoreFile {
+    private static final int PEERS_MAX = 64;
+    private static final int CACHE_MEGABYTES = 1;
+    private static final int STORAGE_KEY_BYTES = Long.BYTES + Hash.BYTES;
+
+    /** Small, because writing one entry rewrites its entire page. */
+    private static final int PAGE_BYTES = 4_096;
+
+    private static final int COMMIT_KILOBYTES = 4_096;
+
+    /** The delay before freed space is reused. The file has been synced by then. */
+    static final int RETENTION_MILLIS = 5_000;
+
+    /** Chunks with a lower fill rate are compacted. */
+    private static final int FILL_PERCENT = 50;
+
+    private static final int REWRITTEN_BYTES = 500_000;
+
+    final MVMap<String, byte[]> facts;
+    final MVMap<Long, byte[]> elections;
+    final MVMap<String, byte[]> decisions;
+
+    private final MVStore file;
+    private final MVMap<byte[], byte[]> entries;
+    private final MVMap<byte[], byte[]> homeEntries;
+    private final MVMap<byte[], byte[]> peers;
+    private final MVMap<Long, byte[]> dead;
+    private final MVMap<byte[], byte[]> contents;
+    private final MVMap<String, Long> times;
+    /** The state that the maps contain, or null until they have been compared with one. */
+    private @Nullable State state;
+
+    private @Nullable State home;
+    private @Nullable Roster roster;
+    private Set<Address> savedPeers = Set.of();
+    private List<Address> contacts = List.of();
+    private boolean decisionsWritten;
+
+    /** Whether the next commit contains a compaction. */
+    private boolean compacted;
+
+    /** One pass over the file for each change. A compaction leaves garbage itself, so a small file would never rest. */
+    private long compactionsLeft;
+
+    /** Opens a file, which may be empty. */
+    StoreFile(String name) {
+        file = new MVStore.Builder()
+                .fileName(name)
+                .autoCommitDisabled()
+                .autoCommitBufferSize(COMMIT_KILOBYTES)
+                .cacheSize(CACHE_MEGABYTES)
+                .pageSplitSize(PAGE_BYTES)
+                .open();
+        file.setRetentionTime(RETENTION_MILLIS);
+        facts = file.openMap("facts");
+        entries = file.openMap("entries");
+        homeEntries = file.openMap("home");
+        peers = file.openMap("peers");
+        dead = file.openMap("dead");
+        contents = file.openMap("contents");
+        elections = file.openMap("elections");
+        decisions = file.openMap("decisions");
+        times = file.openMap("times");
+    }
+
+    /** Returns the file's creation time by the wall clock, or 0 for a file of an older release. */
+    long createdMillis() {
+        return times.getOrDefault("created", 0L);
+    }
+
+    void created(long epochMillis) {
+        times.put("created", epochMillis);
+    }
+
+    /** Returns the file's version, which each commit increments. */
+    long version() {
+        return file.getCurrentVersion();
+    }
+
+    List<Entry> entries(Hasher hasher) throws CorruptException {
+        List<Entry> found = new ArrayList<>();
+        for (MVMap<byte[], byte[]> map : List.of(entries, homeEntries)) {
+            for (byte[] bytes : map.values()) {
+                Entry.Decoding decoding = Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT);
+                if (!(decoding instanceof Entry.Decoding.Decoded(Entry entry))) {
+                    throw new CorruptException("it contains a malformed entry");
+                }
+                found.add(entry);
+            }
+        }
+        return found;
+    }
+
+    List<Address> peers() {
+        return peers.keySet().stream().map(AddressCodec::read).toList();
+    }
+
+    List<Departure> dead() {
+        List<Departure> found = new ArrayList<>();
+        dead.forEach((id, bytes) -> found.add(DepartureCodec.read(id, bytes)));
+        return found;
+    }
+
+    void contents(ContentStore into, Hasher hasher) {
+        for (byte[] content : contents.values()) {
+            Bytes bytes = Bytes.copyOf(content, 0, content.length);
+            into.restore(hasher.value(content, 0, content.length), bytes);
+        }
+    }
+
+    /** Makes the map equal to {@code wanted}, writing only the differences. */
+    static <K> void write(Map<K, byte[]> wanted, MVMap<K, byte[]> map) {
+        for (K key : List.copyOf(map.keySet())) {
+            if (!wanted.containsKey(key)) {
+                map.remove(key);
+            }
+        }
+        wanted.forEach((key, bytes) -> {
+            if (!Arrays.equals(map.get(key), bytes)) {
+                map.put(key, bytes);
+            }
+        });
+    }
+
+    void write(StoredDecisions memory) {
+        memory.write(decisions, decisionsWritten);
+        decisionsWritten = true;
+    }
+
+    /**
+     * Writes large values before the entries that refer to them.
+     *
+     * @param self the agent's own id
+     */
+    void write(SavedState held, ContentStore values, long self) {
+        write(values);
+        write(state, held.state(), entries);
+        write(home, held.home(), homeEntries);
+        state = held.state();
+        home = held.home();
+        if (held.roster() != roster || !held.contacts().equals(contacts)) {
+            roster = held.roster();
+            contacts = held.contacts();
+            if (!held.keepsPeers()) {
+                write(held.roster(), self);
+            }
+            write(DepartureCodec.bytes(held.dead()), dead);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // compared by identity, because equals would hash both states
+    private static void write(@Nullable State before, State after, MVMap<byte[], byte[]> map) {
+        if (before == after) {
+            return;
+        }
+        if (before == null) {
+            compare(after, map);
+            return;
+        }
+        List<Entry> added = new ArrayList<>();
+        before.trie().forEachMissing(after.trie(), added::add);
+        added.sort(Comparator.comparingLong(Entry::version)); // writes each page once
+        added.forEach(entry -> map.put(storageKey(entry), bytes(entry)));
+        after.trie().forEachMissing(before.trie(), entry -> {
+            Entry successor = after.get(entry.key());
+            if (successor == null || successor.version() != entry.version()) {
+                map.remove(storageKey(entry));
+            }
+        });
+    }
+
+    private static void compare(State wanted, MVMap<byte[], byte[]> map) {
+        List<byte[]> obsolete =
+                map.keySet().stream().filter(key -> !isStorageKey(key, wanted)).toList();
+        List<Entry> entries = new ArrayList<>(wanted.size());
+        wanted.trie().forEach(entries::add);
+        entries.sort(Comparator.comparingLong(Entry::version)); // reads each page once
+        for (Entry entry : entries) {
+            byte[] key = storageKey(entry);
+            byte[] bytes = bytes(entry);
+            if (!Arrays.equals(map.get(key), bytes)) {
+                map.put(key, bytes);
+            }
+        }
+        obsolete.forEach(map::remove);
+    }
+
+    /**
+     * Returns an entry's version, followed by its key's hash. New entries thus share the last pages of the map, instead
+     * of rewriting one page each. H2 may commit at any time, so write an entry before removing its predecessor: if both
+     * are read, the merge keeps the newer.
+     */
+    private static byte[] storageKey(Entry entry) {
+        byte[] key =
+                ByteBuffer.allocate(STORAGE_KEY_BYTES).putLong(entry.version()).array();
+        entry.key().write(key, Long.BYTES);
+        return key;
+    }
+
+    /** Returns whether this is the storage key of an entry in a state. Earlier releases used only the key's hash. */
+    private static boolean isStorageKey(byte[] key, State state) {
+        Entry entry = key.length == STORAGE_KEY_BYTES ? state.get(Hash.read(key, Long.BYTES)) : null;
+        return entry != null && entry.version() == ByteBuffer.wrap(key).getLong();
+    }
+
+    /** Writes only the differences. Values are immutable, so comparing hashes suffices. */
+    private void write(ContentStore values) {
+        Set<Hash> held = values.hashes();
+        for (byte[] hash : List.copyOf(contents.keySet())) {
+            if (!held.remove(Hash.read(hash, 0))) {
+                contents.remove(hash);
+            }
+        }
+        for (Hash fresh : held) {
+            Bytes bytes = values.get(fresh);
+            if (bytes != null) {
+                contents.put(keyBytes(fresh), bytes.toArray());
+            }
+        }
+    }
+
+    /**
+     * Writes the addresses of live peers and contacts. Without a live peer, the saved ones stay, except for members that have left.
+     */
+    private void write(Roster known, long self) {
+        Set<Address> live = new LinkedHashSet<>();
+        known.any(member -> {
+            if (member.status().live() && member.id() != self) {
+                live.add(member.address());
+            }
+            return live.size() >= PEERS_MAX;
+        });
+        if (!live.isEmpty()) {
+            live.addAll(contacts);
+        }
+        if (!live.isEmpty() && !live.equals(savedPeers)) {
+            savedPeers = live;
+            Set<Address> gone = new HashSet<>(peers());
+            gone.removeAll(live);
+            gone.forEach(address -> peers.remove(AddressCodec.bytes(address)));
+            live.forEach(address -> peers.putIfAbsent(AddressCodec.bytes(address), new byte[0]));
+        } else if (live.isEmpty()) {
+            savedPeers = Set.of();
+            known.forEach(member -> {
+                if (member.status() == Status.LEFT) {
+                    peers.remove(AddressCodec.bytes(member.address()));
+                }
+            });
+        }
+    }
+
+    private static byte[] bytes(Entry entry) {
+        byte[] bytes = new byte[entry.encodedLength()];
+        entry.encode(bytes, 0);
+        return bytes;
+    }
+
+    private static byte[] keyBytes(Hash key) {
+        byte[] bytes = new byte[Hash.BYTES];
+        key.write(bytes, 0);
+        return bytes;
+    }
+
+    /** Writes the changes to the operating system, without syncing. Returns whether there were any. */
+    boolean commit() {
+        boolean changed = file.hasUnsavedChanges();
+        if (changed) {
+            file.commit();
+            if (!compacted) {
+                compactionsLeft = 1 + file.getFileStore().size() / REWRITTEN_BYTES;
+            }
+        }
+        compacted = false;
+        return changed;
+    }
+
+    /** Blocks until all commits are durable. */
+    void sync() {
+        file.sync();
+    }
+
+    /** Does a bounded amount of compaction, so that the file stays close to the size of its data. Returns whether there was any to do. */
+    boolean compact() {
+        compacted = compactionsLeft > 0 && file.compact(FILL_PERCENT, REWRITTEN_BYTES);
+        compactionsLeft -= compacted ? 1 : 0;
+        return compacted;
+    }
+
+    void close() {
+        file.close(0);
+    }
+
+    /** Closes the file without writing anything. */
+    void abandon() {
+        file.closeImmediately();
+    }
+}

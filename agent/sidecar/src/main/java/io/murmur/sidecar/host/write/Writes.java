@@ -1,0 +1,65 @@
+package io.murmur.sidecar.host.write;
+
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.BatchOutcome;
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.state.Scope;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** Writes and deletes entries. A write completes once it is visible to local reads. Thread-safe. */
+public final class Writes {
+    /** Runs a command that writes on the agent's event loop, and passes it the time in nanoseconds. */
+    @FunctionalInterface
+    public interface Runner {
+        <T> CompletableFuture<T> run(BiFunction<Agent, Long, T> command);
+    }
+
+    private final Runner runner;
+
+    public Writes(Runner runner) {
+        this.runner = runner;
+    }
+
+    /** Writes a value if a condition holds, and fails with {@link Condition.Unmet} otherwise. */
+    public CompletableFuture<Outcome> put(
+            byte[] key, byte[] value, Scope scope, Condition condition, Creation creation) {
+        return write(key, scope, condition, (agent, now) -> agent.put(now, key, value, scope, creation.at(now)));
+    }
+
+    /** Writes an entry, which may be an expiring one. */
+    public CompletableFuture<Outcome> write(EntryDraft draft, Condition condition, Creation creation) {
+        return write(
+                draft.key().toArray(),
+                draft.scope(),
+                condition,
+                (agent, now) -> agent.write(now, draft, creation.at(now)));
+    }
+
+    /** Writes a batch atomically, or nothing if any condition fails. No two entries may share a key and scope. */
+    public CompletableFuture<BatchOutcome> write(List<GuardedDraft> guarded, Creation creation) {
+        List<EntryDraft> drafts = guarded.stream().map(GuardedDraft::draft).toList();
+        return runner.run((agent, now) -> {
+            for (int i = 0; i < drafts.size(); i++) {
+                EntryDraft draft = drafts.get(i);
+                guarded.get(i).condition().check(agent, draft.key().toArray(), draft.scope(), i);
+            }
+            return agent.write(now, drafts, creation.at(now));
+        });
+    }
+
+    /** Deletes a key. */
+    public CompletableFuture<Outcome> delete(byte[] key, Scope scope, Condition condition, Creation creation) {
+        return write(key, scope, condition, (agent, now) -> agent.delete(now, key, scope, creation.at(now)));
+    }
+
+    private CompletableFuture<Outcome> write(
+            byte[] key, Scope scope, Condition condition, BiFunction<Agent, Long, Outcome> command) {
+        return runner.run((agent, now) -> {
+            condition.check(agent, key, scope, Condition.Unmet.ALONE);
+            return command.apply(agent, now);
+        });
+    }
+}

@@ -1,7 +1,0 @@
-package io.murmur.sidecar.http;
-
-/** A streaming response that writes to a connection until it closes. */
-public interface ChangeStream {
-    /** Writes pending data while the connection is writable. Runs on its event loop. */
-    void drain();
-}

@@ -1,5 +1,0 @@
-/** The API for gossiped keys: reads, writes, batches, lists and proofs. */
-@NullMarked
-package io.murmur.sidecar.kv;
-
-import org.jspecify.annotations.NullMarked;

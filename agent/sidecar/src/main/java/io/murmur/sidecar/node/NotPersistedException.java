@@ -1,8 +1,0 @@
-package io.murmur.sidecar.node;
-
-/** Thrown when a write is rejected, or left unsynced, because the agent's disk fails. */
-public final class NotPersistedException extends RuntimeException {
-    NotPersistedException(String message) {
-        super(message, null, false, false);
-    }
-}

@@ -1,0 +1,146 @@
+package io.murmur.sidecar.os.process;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import io.murmur.config.text.CallerLocale;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A child process that leads its own process group. */
+public final class ChildProcess {
+    private static final int WUNTRACED = 2;
+
+    /** What the child's standard input, output and error are connected to. */
+    public enum Streams {
+        INHERIT,
+        DISCARD,
+        /** Pipes to this process. The caller must close all three. */
+        PIPE
+    }
+
+    private final int pid;
+    private final ProcessGroup group;
+    private final List<PipeEnd> pipes;
+    private final CountDownLatch exited = new CountDownLatch(1);
+    private final AtomicInteger stopSignal = new AtomicInteger();
+    private volatile int exitCode = 255;
+
+    static {
+        // An ignored SIGCHLD is inherited from the parent, and would make the kernel discard the children's exit codes.
+        PosixSignal.CHLD.handleWith(PosixSignal.DEFAULT);
+    }
+
+    private ChildProcess(int pid, List<PipeEnd> pipes) {
+        this.pid = pid;
+        this.group = new ProcessGroup(pid);
+        this.pipes = pipes;
+    }
+
+    /** Returns a mutable copy of the environment, with the caller's locale restored. */
+    public static Map<String, String> environment() {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        CallerLocale.restore(environment);
+        return environment;
+    }
+
+    /** Starts a command, looked up in {@code PATH}. Synchronized so that no child inherits another's pipes. */
+    public static synchronized ChildProcess start(
+            List<String> command, Map<String, String> environment, Streams streams) throws IOException {
+        List<PipeEnd> ours = new ArrayList<>();
+        List<PipeEnd> theirs = new ArrayList<>();
+        try (PosixSpawn spawn = new PosixSpawn()) {
+            for (int stream = 0; stream <= 2; stream++) {
+                switch (streams) {
+                    case INHERIT -> spawn.inherit(stream);
+                    case DISCARD -> spawn.discard(stream);
+                    case PIPE -> {
+                        List<PipeEnd> pipe = PipeEnd.open();
+                        ours.add(stream == 0 ? pipe.getLast() : pipe.getFirst());
+                        theirs.add(stream == 0 ? pipe.getFirst() : pipe.getLast());
+                        spawn.connect(stream, theirs.getLast());
+                    }
+                }
+            }
+            ChildProcess child = new ChildProcess(spawn.start(command, environment), ours);
+            Thread.ofPlatform().name("murmur-child").daemon().start(child::reap);
+            return child;
+        } catch (IOException e) {
+            ours.forEach(PipeEnd::close);
+            throw e;
+        } finally {
+            theirs.forEach(PipeEnd::close);
+        }
+    }
+
+    private void reap() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment result = arena.allocate(JAVA_INT);
+            while (Libc.call("waitpid", pid, result.address(), WUNTRACED).asInt() == pid) {
+                int signal = result.get(JAVA_INT, 0) & 0x7f;
+                int detail = (result.get(JAVA_INT, 0) >> 8) & 0xff;
+                if (signal != 0x7f) {
+                    exitCode = signal == 0 ? detail : 128 + signal;
+                    break;
+                }
+                stopSignal.set(detail);
+            }
+        } finally {
+            exited.countDown();
+        }
+        while (Libc.call("waitpid", -pid, 0, 0).asInt() > 0) {
+            // As PID 1 in a container, this process inherits the group's orphans and must reap them too.
+        }
+    }
+
+    public ProcessGroup group() {
+        return group;
+    }
+
+    public OutputStream input() {
+        return pipes.get(0).asOutput();
+    }
+
+    public InputStream output() {
+        return pipes.get(1).asInput();
+    }
+
+    public InputStream errors() {
+        return pipes.get(2).asInput();
+    }
+
+    /** Signals the child only, not its descendants. */
+    public void signal(PosixSignal signal) {
+        if (!hasExited()) {
+            Libc.call("kill", pid, signal.number());
+        }
+    }
+
+    public boolean hasExited() {
+        return exited.getCount() == 0;
+    }
+
+    /** Waits for the child itself to exit. Returns false on timeout. */
+    public boolean awaitExit(long timeoutNanos) throws InterruptedException {
+        return exited.await(timeoutNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns the exit code, or 128 plus the signal number if a signal killed the child. Valid once it has exited. */
+    public int exitCode() {
+        return exitCode;
+    }
+
+    /** Returns and clears the number of the signal that last stopped the child; 0 if there is none. */
+    int takeStopSignal() {
+        return stopSignal.getAndSet(0);
+    }
+}

@@ -1,0 +1,116 @@
+package io.murmur.sidecar.os.process;
+
+import java.lang.foreign.Arena;
+
+/**
+ * Makes a child in another process group behave as part of this process's shell job.
+ *
+ * <p>Only the terminal's foreground group may read from it or configure it; the kernel stops any other group that
+ * tries. The child is moved to the foreground only when that happens. Until then Ctrl-C reaches the calling script, and
+ * a pager in the same pipeline keeps the keyboard.
+ */
+public final class JobControl implements AutoCloseable {
+    private static final int SIG_BLOCK = Libc.MAC ? 1 : 0;
+    private static final int SIG_UNBLOCK = Libc.MAC ? 2 : 1;
+    private static final int SIGSET_BYTES = 128;
+
+    private final ChildProcess child;
+
+    /** The {@code FILE} of the controlling terminal, or 0 if there is none. */
+    private final long terminal;
+
+    private boolean childHasTerminal;
+    private boolean suspending;
+
+    public JobControl(ChildProcess child) {
+        this.child = child;
+        try (Arena arena = Arena.ofConfined()) {
+            long path = arena.allocateFrom("/dev/tty").address();
+            this.terminal =
+                    Libc.call("fopen", path, arena.allocateFrom("r").address()).value();
+        }
+    }
+
+    /** Suspends the child. {@link #followStop} then suspends this process. */
+    public void suspend() {
+        suspending = true;
+        child.group().signal(PosixSignal.TSTP);
+    }
+
+    /**
+     * If the child has stopped, hands it the terminal, or stops this process too until the shell resumes the job.
+     * Returns whether the child is waiting for SIGCONT.
+     */
+    public boolean followStop() {
+        int signal = child.takeStopSignal();
+        boolean wantsTerminal =
+                terminal != 0 && (signal == PosixSignal.TTIN.number() || signal == PosixSignal.TTOU.number());
+        if (signal == 0 || !(wantsTerminal || childHasTerminal || suspending)) {
+            return false;
+        }
+        if (wantsTerminal && Libc.call("tcgetpgrp", descriptor()).asInt() == ProcessGroup.own()) {
+            setForeground(child.group().id());
+            childHasTerminal = true;
+            return true;
+        }
+        boolean byTerminal = wantsTerminal || childHasTerminal; // the terminal signalled only the child's group
+        takeTerminalBack();
+        stop(wantsTerminal ? PosixSignal.TTIN : PosixSignal.TSTP, byTerminal);
+        suspending = false;
+        return true;
+    }
+
+    /** Stops this process with the signal's default action. Returns when it is resumed. */
+    public static void stopThisProcess(PosixSignal signal) {
+        stop(signal, false);
+    }
+
+    /**
+     * The shell may resume the job as soon as any of its processes has stopped. This thread therefore raises its own
+     * signal, blocked, before it signals the others: an early SIGCONT discards it, and otherwise unblocking it stops
+     * this process.
+     */
+    private static void stop(PosixSignal signal, boolean wholeJob) {
+        try (Arena arena = Arena.ofConfined()) {
+            long set = arena.allocate(SIGSET_BYTES, 8).address();
+            Libc.call("sigaddset", set, signal.number());
+            withHandler(signal, PosixSignal.DEFAULT, () -> {
+                Libc.call("pthread_sigmask", SIG_BLOCK, set, 0);
+                Libc.call("raise", signal.number());
+                if (wholeJob) {
+                    Libc.call("kill", 0, signal.number());
+                }
+                Libc.call("pthread_sigmask", SIG_UNBLOCK, set, 0);
+            });
+        }
+    }
+
+    private void takeTerminalBack() {
+        if (childHasTerminal) {
+            setForeground(ProcessGroup.own());
+            childHasTerminal = false;
+        }
+    }
+
+    private void setForeground(int group) {
+        withHandler(PosixSignal.TTOU, PosixSignal.IGNORE, () -> Libc.call("tcsetpgrp", descriptor(), group));
+    }
+
+    private int descriptor() {
+        return Libc.call("fileno", terminal).asInt();
+    }
+
+    private static void withHandler(PosixSignal signal, long handler, Runnable action) {
+        long previous = signal.handleWith(handler);
+        action.run();
+        signal.handleWith(previous);
+    }
+
+    @Override
+    public void close() {
+        if (terminal != 0) {
+            takeTerminalBack();
+            Libc.call("fclose", terminal);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.murmur.sidecar.os.transport;
+
+import io.murmur.config.Sockets;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.DatagramPacket;
+import java.net.InetSocketAddress;
+
+/**
+ * One UDP socket on one event loop. Outgoing datagrams are queued, and sent in one batch by {@link #flush}. Sending is
+ * confined to the event loop, where {@link #open} and {@link #close} must not be called.
+ */
+public final class DatagramPort implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger("io.murmur.sidecar.transport.DatagramPort");
+
+    /** A longer datagram is truncated on receipt, and then fails authentication. */
+    private static final int RECEIVE_BYTES_MAX = 2_048;
+    /** The maximum number of datagrams per receive system call. */
+    private static final int BATCH = 32;
+
+    /** The reads in one turn of the event loop. After fewer datagrams than this, the socket is empty. */
+    public static final int READS_MAX = 256;
+    /** The capacity of the send queue, in datagrams. */
+    private static final int QUEUE_MAX = 16_384;
+
+    private final DatagramChannel channel;
+
+    private DatagramPort(DatagramChannel channel) {
+        this.channel = channel;
+    }
+
+    /** Receives datagrams on the event loop. */
+    public interface Receiver {
+        /** Called for each datagram. The bytes are valid only during the call. */
+        void received(InetSocketAddress from, byte[] bytes, int offset, int length);
+
+        /** Called after the last datagram of a read batch. */
+        void drained();
+    }
+
+    /**
+     * Opens a socket and waits until it is bound.
+     *
+     * @param receiveBytes the requested size of the socket's receive buffer
+     * @param sendBytes the requested size of its send buffer
+     */
+    public static DatagramPort open(
+            Sockets sockets, EventLoop loop, InetSocketAddress bind, int receiveBytes, int sendBytes, Receiver receiver)
+            throws InterruptedException {
+        Bootstrap bootstrap = new Bootstrap()
+                .group(loop)
+                .channelFactory(EventLoops.channels(sockets))
+                .option(ChannelOption.SO_RCVBUF, receiveBytes)
+                .option(ChannelOption.SO_SNDBUF, sendBytes)
+                .handler(new InboundHandler(receiver));
+        if (EventLoops.resolved(sockets) == Sockets.EPOLL) {
+            bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, RECEIVE_BYTES_MAX);
+            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, allocator(RECEIVE_BYTES_MAX * BATCH));
+        } else {
+            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, allocator(RECEIVE_BYTES_MAX));
+        }
+        ChannelFuture bound = bootstrap.bind(bind).await();
+        if (!bound.isSuccess()) {
+            String at = bind.getHostString() + ":" + bind.getPort();
+            throw new IllegalArgumentException(
+                    "agent.bind: cannot listen at " + at + ": " + bound.cause().getMessage(), bound.cause());
+        }
+        return new DatagramPort((DatagramChannel) bound.channel());
+    }
+
+    private static FixedRecvByteBufAllocator allocator(int bytes) {
+        FixedRecvByteBufAllocator allocator = new FixedRecvByteBufAllocator(bytes);
+        allocator.maxMessagesPerRead(READS_MAX);
+        return allocator;
+    }
+
+    /** Returns the local address. */
+    public InetSocketAddress bound() {
+        return channel.localAddress();
+    }
+
+    /** Queues a datagram. Returns false if it is dropped because the queue is full or the socket is closed. */
+    public boolean send(InetSocketAddress to, byte[] bytes, int offset, int length) {
+        if (!channel.isActive() || channel.unsafe().outboundBuffer().size() >= QUEUE_MAX) {
+            return false;
+        }
+        ByteBuf buffer = channel.alloc().directBuffer(length);
+        buffer.writeBytes(bytes, offset, length);
+        var _ = channel.write(new DatagramPacket(buffer, to), channel.voidPromise());
+        return true;
+    }
+
+    /** Passes all queued datagrams to the operating system. */
+    public void flush() {
+        channel.flush();
+    }
+
+    /** Closes the socket and waits until it is closed. */
+    @Override
+    public void close() {
+        channel.close().syncUninterruptibly();
+    }
+
+    private static final class InboundHandler extends SimpleChannelInboundHandler<DatagramPacket> {
+        private final Receiver receiver;
+        private final byte[] bytes = new byte[RECEIVE_BYTES_MAX];
+
+        InboundHandler(Receiver receiver) {
+            this.receiver = receiver;
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
+            ByteBuf content = packet.content();
+            int length = Math.min(content.readableBytes(), bytes.length);
+            content.readBytes(bytes, 0, length);
+            receiver.received(packet.sender(), bytes, 0, length);
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            receiver.drained();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            // an earlier datagram was undeliverable or too long, which is normal for UDP
+            LOG.log(System.Logger.Level.DEBUG, "UDP socket error", cause);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Reports what the agent refuses, and which members have provably broken the protocol. */
-@NullMarked
-package io.murmur.sidecar.refusal;
-
-import org.jspecify.annotations.NullMarked;

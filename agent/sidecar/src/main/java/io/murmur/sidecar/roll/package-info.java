@@ -1,5 +1,0 @@
-/** The roll of a census: its file, and the keys, places and views that an agent holds for it. */
-@NullMarked
-package io.murmur.sidecar.roll;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Encryption, keys and signatures. {@link io.murmur.sidecar.security.Envelope} encrypts every datagram with a key from
- * the swarm's {@link io.murmur.sidecar.security.Keyring}, so only members can read or send one.
- * {@link io.murmur.sidecar.security.OwnerKey} signs an agent's entries, so no member can write in another's name.
- */
-@NullMarked
-package io.murmur.sidecar.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.murmur.sidecar.store;
-
-/** Thrown when the store's file contains data that this program cannot have written. */
-final class CorruptException extends Exception {
-    CorruptException(String message) {
-        super(message);
-    }
-}

@@ -1,9 +1,0 @@
-/**
- * What an agent persists across runs: its key pair, incarnation, last version, peers and entries.
- * {@link io.murmur.sidecar.store.DiskStore} writes them to disk; {@link io.murmur.sidecar.store.EphemeralStore} has
- * them only in memory.
- */
-@NullMarked
-package io.murmur.sidecar.store;
-
-import org.jspecify.annotations.NullMarked;

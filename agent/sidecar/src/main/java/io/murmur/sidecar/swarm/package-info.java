@@ -1,5 +1,0 @@
-/** The API for the swarm itself: members, counts, the tree, leaders and patterns. */
-@NullMarked
-package io.murmur.sidecar.swarm;
-
-import org.jspecify.annotations.NullMarked;

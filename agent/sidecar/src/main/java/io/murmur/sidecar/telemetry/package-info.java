@@ -1,5 +1,0 @@
-/** Exports the agent's metrics, traces and logs to the configured endpoints. */
-@NullMarked
-package io.murmur.sidecar.telemetry;
-
-import org.jspecify.annotations.NullMarked;

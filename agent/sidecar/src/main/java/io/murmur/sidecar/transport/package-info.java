@@ -1,9 +1,0 @@
-/**
- * UDP sockets, timers and clocks. {@link io.murmur.sidecar.transport.DatagramPort} is a socket on an event loop,
- * {@link io.murmur.sidecar.transport.LoopTimers} runs timers on the same loop, and
- * {@link io.murmur.sidecar.transport.WallClock} provides monotonic time. Nothing here parses a datagram.
- */
-@NullMarked
-package io.murmur.sidecar.transport;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,14 @@
+package io.murmur.sidecar.trust.access;
+
+/**
+ * The sender of a request.
+ *
+ * @param name the name of its token or local user; empty if unknown
+ */
+public record Caller(String name, AccessRole role) {
+    /** Any caller of an API that requires no tokens. */
+    public static final Caller TRUSTED = new Caller("", AccessRole.ADMIN);
+
+    /** A caller without a valid token, at an API that requires one. */
+    public static final Caller ANONYMOUS = new Caller("", AccessRole.ANONYMOUS);
+}

@@ -1,0 +1,76 @@
+package io.murmur.sidecar.trust.authority;
+
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.voting.epoch.EpochVoter;
+import io.murmur.voting.epoch.Passport;
+import io.murmur.voting.epoch.SignatureCheck;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The authority's statement that an agent may issue passports without a vote.
+ *
+ * @param issuer the public key of that agent
+ * @param principal the person or team responsible for the agents that it enrols
+ * @param untilMillis the end of the delegation, exclusive, in milliseconds since 1970. No passport outlasts it
+ * @param lifetimeMillis the longest lifetime of a passport
+ * @param signature the authority's signature of {@link #subject}
+ */
+public record Delegation(Bytes issuer, String principal, long untilMillis, long lifetimeMillis, Bytes signature) {
+    /** The longest delegation. A revocation is kept for longer, so it outlasts every passport that it ends. */
+    public static final int DAYS_MAX = 365;
+
+    static final int SIGNATURE_BYTES = 64;
+    private static final int FORMAT = 1;
+
+    Delegation signed(Bytes by) {
+        return new Delegation(issuer, principal, untilMillis, lifetimeMillis, by);
+    }
+
+    /** Returns the hash that the authority signs. */
+    Hash subject(Hasher hasher) {
+        byte[] bytes = unsigned().toArray();
+        return hasher.hash(Domain.DELEGATION, bytes, 0, bytes.length);
+    }
+
+    public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
+        return signatures.verify(authority, subject(hasher), signature);
+    }
+
+    private RecordWriter unsigned() {
+        return new RecordWriter()
+                .u8(FORMAT)
+                .bytes(issuer)
+                .text(principal)
+                .u64(untilMillis)
+                .u64(lifetimeMillis);
+    }
+
+    /** Returns the canonical encoding. */
+    public Bytes encode() {
+        return unsigned().bytes(signature).toBytes();
+    }
+
+    /** Decodes a delegation; null if the bytes are malformed. Does not verify the signature. */
+    public static @Nullable Delegation read(Bytes bytes) {
+        RecordReader from = new RecordReader(bytes);
+        Delegation delegation = read(from);
+        return from.isComplete() ? delegation : null;
+    }
+
+    static Delegation read(RecordReader from) {
+        from.check(from.u8() == FORMAT);
+        Delegation delegation = new Delegation(
+                from.bytes(EpochVoter.KEY_BYTES),
+                from.text(Passport.PRINCIPAL_BYTES_MAX),
+                from.u64(),
+                from.u64(),
+                from.bytes(SIGNATURE_BYTES));
+        from.check(delegation.untilMillis > 0 && delegation.lifetimeMillis > 0);
+        return delegation;
+    }
+}

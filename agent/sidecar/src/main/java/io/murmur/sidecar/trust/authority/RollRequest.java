@@ -1,0 +1,80 @@
+package io.murmur.sidecar.trust.authority;
+
+import io.murmur.bls.Bls;
+import io.murmur.bls.BlsPublicKey;
+import io.murmur.bls.BlsSecretKey;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.SignatureCheck;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent's request for a place on the roll of a census.
+ *
+ * @param key the agent's public key
+ * @param censusKey the BLS key with which it signs ballots
+ * @param possession proves that the requester has the secret of {@code censusKey}
+ * @param signature binds the other fields to {@code key}
+ */
+public record RollRequest(Bytes key, String name, Bytes censusKey, Bytes possession, Bytes signature) {
+    private static final int FORMAT = 1;
+
+    /** Creates a signed request. The BLS key is derived from the agent's secret, so it is the same every time. */
+    public static RollRequest of(OwnerKey key, String name) {
+        BlsSecretKey secret = BlsSecretKey.derive(key.secret());
+        return new RollRequest(key.publicKey(), name, secret.publicKey().encode(), secret.provePossession(), Bytes.NONE)
+                .signedBy(key);
+    }
+
+    public RollRequest signedBy(OwnerKey signer) {
+        return new RollRequest(key, name, censusKey, possession, signer.sign(subject()));
+    }
+
+    /** Returns the BLS key if the signature and the proof of possession are valid, and otherwise null. */
+    public @Nullable BlsPublicKey verifiedKey() {
+        BlsPublicKey decoded = BlsPublicKey.read(censusKey);
+        return decoded != null
+                        && new VoteSignatures().verify(key, subject(), signature)
+                        && decoded.verifyPossession(possession)
+                ? decoded
+                : null;
+    }
+
+    private RecordWriter unsigned() {
+        return new RecordWriter()
+                .u8(FORMAT)
+                .bytes(key)
+                .text(name)
+                .bytes(censusKey)
+                .bytes(possession);
+    }
+
+    private Hash subject() {
+        byte[] bytes = unsigned().toArray();
+        return new Hasher().hash(Domain.ROLL_REQUEST, bytes, 0, bytes.length);
+    }
+
+    Bytes encode() {
+        return unsigned().bytes(signature).toBytes();
+    }
+
+    /** Decodes a request without verifying it. Returns null if the bytes are malformed. */
+    static @Nullable RollRequest read(Bytes bytes) {
+        RecordReader from = new RecordReader(bytes);
+        from.check(from.u8() == FORMAT);
+        RollRequest request = new RollRequest(
+                from.bytes(OwnerKey.PUBLIC_BYTES),
+                from.text(Member.NAME_BYTES_MAX),
+                from.bytes(BlsPublicKey.BYTES),
+                from.bytes(Bls.SIGNATURE_BYTES),
+                from.bytes(SignatureCheck.SIGNATURE_BYTES));
+        return from.isComplete() ? request : null;
+    }
+}

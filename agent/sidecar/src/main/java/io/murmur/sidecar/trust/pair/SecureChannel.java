@@ -1,0 +1,297 @@
+package io.murmur.sidecar.trust.pair;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramPeek;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.pair.SourceLimit.Rate;
+import io.murmur.sidecar.trust.security.Envelope;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OpenResult;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.PairKey;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the kernel's datagrams over an untrusted network. An agent that requires pair keys greets each peer before it
+ * sends, and accepts nothing without one. Any other agent uses pair keys only with those that require them. Owns no
+ * socket or thread, and is confined to the event loop.
+ */
+public final class SecureChannel {
+    /** A datagram shorter than a hello gets no reply, so that spoofing its source amplifies nothing. */
+    private static final int HELLO_BYTES = Envelope.OVERHEAD_BYTES + 1 + Cookies.BYTES;
+    /** Spoofed datagrams replace a session at most this often, so those in flight can still be decrypted. */
+    private static final long SESSION_NANOS_MIN = 1_000_000_000L;
+
+    private final boolean required;
+    private final Admission admission;
+    private final LongSupplier clock;
+    private final ChannelObserver observer;
+    private final Envelope envelope;
+    private final Peers peers;
+    private final PairTable table;
+    private final Transmitter transmitter;
+    private final Greeter greeter;
+    private final Backlog backlog;
+    private final LongFunction<@Nullable PairKey> pairKeys;
+    private final RecentProbes probes = new RecentProbes();
+    private final SourceLimit resets = new SourceLimit(new Rate(20, 4), new Rate(2_000, 1_024));
+    private final SourceLimit prompts = new SourceLimit(new Rate(10, 1), new Rate(2_000, 1_024));
+    private final Map<Integer, HostChannel.Listener> listeners = new HashMap<>();
+
+    /** Sends UDP datagrams. */
+    @FunctionalInterface
+    public interface Socket {
+        /** Returns false if the datagram is dropped. The bytes are valid only during the call. */
+        boolean send(InetSocketAddress to, byte[] bytes, int offset, int length);
+    }
+
+    /** The agent's keys, and its policy for those of others. */
+    public record Keys(Keyring keyring, OwnerKey owner, Admission admission) {}
+
+    /** Creates a channel without any pair key. The clock is monotonic, in nanoseconds. */
+    public SecureChannel(Config config, Keys keys, LongSupplier clock, Socket socket, ChannelObserver observer) {
+        int versionMin = config.security().envelopeMin();
+        int sendersMax = config.security().sendersMax();
+        int mtu = config.transport().mtu().intBytes();
+        SecureRandom random = new SecureRandom();
+        this.required = versionMin == Envelope.PAIRED;
+        this.admission = keys.admission;
+        this.clock = clock;
+        this.observer = observer;
+        // older versions are still authenticated, so that only members are greeted
+        Envelope.Settings settings = new Envelope.Settings(required ? 1 : versionMin, mtu, sendersMax);
+        this.envelope = new Envelope(keys.keyring, settings, random, System::currentTimeMillis);
+        this.peers = new Peers(config.caches().peers(), versionMin);
+        this.table = new PairTable(sendersMax);
+        this.pairKeys = table::find;
+        this.transmitter = new Transmitter(envelope, peers, mtu, socket, observer);
+        this.greeter = new Greeter(keys.owner, keys.admission, table, random, new Handshakes());
+        this.backlog = new Backlog(observer::sendDropped);
+    }
+
+    /** Returns whether every datagram that {@link #receive} accepts is from the sender in its header. */
+    public boolean provesSenders() {
+        return required;
+    }
+
+    public void keyring(Keyring keyring) {
+        envelope.keyring(keyring);
+    }
+
+    public void seeds(List<Address> addresses) {
+        peers.seeds(addresses);
+    }
+
+    // --- sending ---------------------------------------------------------------------------------------------------
+
+    /** Sends a datagram, or queues it until the peer has a pair key. Overwrites the stamp's room before it. */
+    public void send(Address to, byte[] bytes, int offset, int length) {
+        if (!admission.sends()) {
+            return;
+        }
+        long now = clock.getAsLong();
+        if (trySend(to, bytes, offset, length, now)) {
+            if (DatagramPeek.isProbe(bytes, offset, length)) {
+                probes.add(to, Bytes.copyOf(bytes, offset, length), now);
+            }
+        } else if (backlog.add(to, Bytes.copyOf(bytes, offset, length), now)) {
+            greet(to, now);
+        }
+    }
+
+    private boolean trySend(Address to, byte[] bytes, int offset, int length, long now) {
+        PairTable.Pair pair = table.at(to);
+        if (pair != null) {
+            transmitter.sendPaired(to, pair.key(), bytes, offset, length);
+        }
+        // an earlier release may have replaced a silent peer, and would ignore version 3
+        if (!required && (pair == null || pair.countUnanswered(now))) {
+            transmitter.sendUnpaired(to, bytes, offset, length);
+        }
+        return pair != null || !required;
+    }
+
+    private void sendAll(Address to, List<Bytes> datagrams, long now) {
+        for (Bytes datagram : datagrams) {
+            trySend(to, transmitter.withHeadroom(datagram), Envelope.STAMP_BYTES, datagram.length(), now);
+        }
+    }
+
+    private void greet(Address to, long now) {
+        transmitter.sendHostMessage(to, greeter.hello(to, required, now).encode());
+    }
+
+    // --- receiving -------------------------------------------------------------------------------------------------
+
+    /** Handles what arrived. Returns whether it is a datagram for the kernel, which {@link #opened} then holds. */
+    public boolean receive(InetSocketAddress source, byte[] bytes, int offset, int length) {
+        Address from = Addresses.of(source);
+        OpenResult result = envelope.open(bytes, offset, length, pairKeys);
+        if (result == OpenResult.OPENED) {
+            result = accept(from, source, length);
+        } else if (result == OpenResult.UNPAIRED) {
+            if (length >= HELLO_BYTES && resets.tryAcquire(from, clock.getAsLong())) {
+                transmitter.reply(from, new Greeting.Reset(envelope.session()));
+            }
+        } else if (peers.isNonMember(from)) {
+            observer.openFailed(result, source);
+        }
+        observer.received(result, length);
+        return result == OpenResult.OPENED && envelope.version() != Envelope.HOST_MESSAGE;
+    }
+
+    /** Returns the envelope with the datagram that was last received. */
+    public Envelope opened() {
+        return envelope;
+    }
+
+    private OpenResult accept(Address from, InetSocketAddress source, int sealedLength) {
+        int version = envelope.version();
+        if (version == Envelope.HOST_MESSAGE) {
+            onHostMessage(from, Bytes.copyOf(envelope.plain(), Envelope.STAMP_BYTES, envelope.length()));
+            return OpenResult.OPENED;
+        }
+        if (version == Envelope.PAIRED) {
+            long sender = table.onReceived(envelope.session());
+            if (DatagramPeek.namesOtherSender(envelope.plain(), Envelope.STAMP_BYTES, envelope.length(), sender)) {
+                refuse(sender, Refusal.IMPERSONATION);
+                return OpenResult.FORGED;
+            }
+        } else if (required) {
+            onUnpairedMember(from, source, sealedLength, clock.getAsLong());
+            return OpenResult.OTHER_VERSION;
+        } else {
+            table.suspend(from); // the peer no longer requires a pair key, and may not support one
+        }
+        if (peers.onReceived(from, version)) {
+            envelope.onVersionOneInUse();
+        }
+        peers.at(from).recordKey(envelope.keyId());
+        return OpenResult.OPENED;
+    }
+
+    private void onUnpairedMember(Address from, InetSocketAddress source, int sealedLength, long now) {
+        PairTable.Pair pair = table.at(from);
+        boolean recent = pair != null && now - pair.establishedNanos() < SESSION_NANOS_MIN;
+        if (recent || sealedLength < HELLO_BYTES) {
+            return;
+        }
+        if (peers.at(from).ignoresGreetings(now)) {
+            observer.openFailed(OpenResult.OTHER_VERSION, source);
+        }
+        if (prompts.tryAcquire(from, now)) {
+            transmitter.reply(from, greeter.hello(from, true, now));
+        }
+    }
+
+    private void onHostMessage(Address from, Bytes message) {
+        peers.onHostMessage(from);
+        int kind = message.length() == 0 ? 0 : message.at(0) & 0xFF;
+        Bytes body = message.length() == 0 ? message : message.part(1, message.length() - 1);
+        HostChannel.Listener listener = listeners.get(kind);
+        if (listener != null) {
+            listener.received(from, body);
+            return;
+        }
+        long now = clock.getAsLong();
+        switch (Greeting.decode(kind, body)) {
+            case Greeting.Hello hello -> onHello(from, hello, now);
+            case Greeting.Response response -> greeter.onResponse(response, now);
+            case Greeting.Confirm confirm -> greeter.onConfirm(confirm, now);
+            case Greeting.Denial denial -> greeter.onDenial(denial, now);
+            case Greeting.Reset reset -> onReset(reset.session(), now);
+            case null -> refuse(Refused.UNKNOWN, Refusal.GREETING);
+        }
+    }
+
+    private void onHello(Address from, Greeting.Hello hello, long now) {
+        if (required || hello.required()) {
+            greeter.onHello(from, hello, now);
+        }
+        if (!required && hello.required() && prompts.tryAcquire(from, now)) {
+            // behind NAT, the peer's source address is not the one to which this agent sends
+            Stream.concat(probes.addresses(now), peers.seeds().stream())
+                    .distinct()
+                    .filter(to -> !to.equals(from) && table.at(to) == null && prompts.tryAcquire(to, now))
+                    .forEach(to -> greet(to, now));
+        }
+    }
+
+    /** Only an agent that has seen a session's datagrams knows its id, so others cannot reset it. */
+    private void onReset(long session, long now) {
+        Address to = table.destination(session);
+        if (to == null) {
+            return;
+        }
+        table.suspend(to);
+        if (!required) {
+            sendAll(to, probes.resend(to, now), now);
+        } else if (backlog.await(to, now)) {
+            greet(to, now);
+        }
+    }
+
+    private final class Handshakes implements Greeter.Output {
+        @Override
+        public void reply(Address to, Greeting greeting) {
+            transmitter.reply(to, greeting);
+        }
+
+        @Override
+        public boolean awaits(Address address) {
+            return backlog.awaits(address);
+        }
+
+        @Override
+        public void established(Address address, long nowNanos) {
+            sendAll(address, probes.resend(address, nowNanos), nowNanos);
+            for (Bytes datagram : backlog.take(address, nowNanos)) {
+                send(address, transmitter.withHeadroom(datagram), Envelope.STAMP_BYTES, datagram.length());
+            }
+        }
+
+        @Override
+        public void refused(long member, Refusal reason) {
+            refuse(member, reason);
+        }
+    }
+
+    // --- for features ----------------------------------------------------------------------------------------------
+
+    void sendHostMessage(Address to, int kind, Bytes body) {
+        transmitter.sendHostMessage(to, Greeting.join(kind, body));
+    }
+
+    void listen(int kind, HostChannel.Listener listener) {
+        listeners.put(kind, listener);
+    }
+
+    void evictIf(Predicate<Credentials> evicted) {
+        table.evictIf(evicted);
+    }
+
+    void greetAgain() {
+        table.suspendAll();
+    }
+
+    void refuse(long member, Refusal reason) {
+        observer.event(new Refused(member, reason));
+    }
+
+    List<Credentials> peers() {
+        return table.peers();
+    }
+}

@@ -1,0 +1,84 @@
+package io.murmur.sidecar.trust.pair;
+
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.security.Envelope;
+import io.murmur.sidecar.trust.security.PairKey;
+import java.net.InetSocketAddress;
+
+/** Encrypts datagrams and host messages, in the versions and under the swarm keys that each peer needs. */
+final class Transmitter {
+    private final Envelope envelope;
+    private final Peers peers;
+    private final SecureChannel.Socket socket;
+    private final ChannelObserver observer;
+    private final byte[] plain;
+    private final byte[] sealed;
+
+    Transmitter(Envelope envelope, Peers peers, int mtu, SecureChannel.Socket socket, ChannelObserver observer) {
+        this.envelope = envelope;
+        this.peers = peers;
+        this.socket = socket;
+        this.observer = observer;
+        this.plain = new byte[mtu];
+        this.sealed = new byte[mtu];
+    }
+
+    /** Copies bytes into a shared buffer, at offset {@link Envelope#STAMP_BYTES}. */
+    byte[] withHeadroom(Bytes bytes) {
+        bytes.copyTo(plain, Envelope.STAMP_BYTES);
+        return plain;
+    }
+
+    void sendPaired(Address to, PairKey pair, byte[] bytes, int offset, int length) {
+        Peers.Peer peer = peers.at(to);
+        for (int key = 0; key < keysFor(peer); key++) {
+            transmit(peer.socket(), envelope.seal(pair, key, bytes, offset, length, sealed));
+        }
+    }
+
+    /** Sends in version 1 or 2. */
+    void sendUnpaired(Address to, byte[] bytes, int offset, int length) {
+        Peers.Peer peer = peers.at(to);
+        Peers.Versions versions = peers.versions(to, peer, envelope.isVersionOneInUse());
+        for (int key = 0; key < keysFor(peer); key++) {
+            if (versions != Peers.Versions.TWO) {
+                transmit(peer.socket(), envelope.seal(1, key, bytes, offset, length, sealed));
+            }
+            if (versions != Peers.Versions.ONE) {
+                transmit(peer.socket(), envelope.seal(2, key, bytes, offset, length, sealed));
+            }
+        }
+    }
+
+    void sendHostMessage(Address to, Bytes message) {
+        Peers.Peer peer = peers.at(to);
+        for (int key = 0; key < keysFor(peer); key++) {
+            sendHostMessage(peer.socket(), key, message);
+        }
+    }
+
+    /** Sends one copy, under the swarm key of the datagram being handled. It caches nothing about the address. */
+    void reply(Address to, Greeting greeting) {
+        sendHostMessage(Addresses.socket(to), envelope.keyIndex(), greeting.encode());
+    }
+
+    private void sendHostMessage(InetSocketAddress to, int key, Bytes message) {
+        byte[] bytes = withHeadroom(message);
+        transmit(to, envelope.seal(Envelope.HOST_MESSAGE, key, bytes, Envelope.STAMP_BYTES, message.length(), sealed));
+    }
+
+    /** During key rotation, a peer that has only the old key must not be cut off. */
+    private int keysFor(Peers.Peer peer) {
+        return peer.usesKey(envelope.primaryKeyId()) ? 1 : envelope.keyCount();
+    }
+
+    private void transmit(InetSocketAddress to, int length) {
+        if (socket.send(to, sealed, 0, length)) {
+            observer.sent(length);
+        } else {
+            observer.sendDropped(length);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.murmur.sidecar.trust.roll;
+
+import io.murmur.bls.Bls;
+import io.murmur.bls.BlsSecretKey;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.voting.census.CensusHost;
+import io.murmur.voting.census.proof.AggregateScheme;
+import io.murmur.voting.census.proof.Place;
+import io.murmur.voting.census.proof.Roll;
+import io.murmur.voting.chain.DecisionStore;
+import io.murmur.voting.epoch.SignatureCheck;
+import io.murmur.voting.epoch.VoteSigner;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The keys and places of a real agent. Confined to the event loop. Loads BLS at the first ballot. */
+public final class AgentCensusHost implements CensusHost {
+    /** The record with the agent's latest places, newest first. An older one is requested again when needed. */
+    private static final String PLACES = "roll/places";
+
+    private static final int PLACES_MAX = 8;
+
+    private final OwnerKey owner;
+    private final Bytes authority;
+    private final SignatureCheck signatures;
+    private final DecisionStore store;
+    private final CensusBoard board;
+    private @Nullable List<Place> places;
+
+    public AgentCensusHost(
+            OwnerKey owner, Bytes authority, SignatureCheck signatures, DecisionStore store, CensusBoard board) {
+        this.owner = owner;
+        this.authority = authority;
+        this.signatures = signatures;
+        this.store = store;
+        this.board = board;
+    }
+
+    @Override
+    public Bytes authority() {
+        return authority;
+    }
+
+    @Override
+    public Hash identity() {
+        return new Hasher().hash(Domain.IDENTITY, owner.publicKey().toArray(), 0, OwnerKey.PUBLIC_BYTES);
+    }
+
+    @Override
+    public VoteSigner signer() {
+        return owner;
+    }
+
+    @Override
+    public SignatureCheck signatures() {
+        return signatures;
+    }
+
+    @Override
+    public AggregateScheme scheme() {
+        return new BlsScheme();
+    }
+
+    /** A choice from an earlier run can outlive the library. Its ballot is then invalid, and health says why. */
+    @Override
+    public Bytes sign(Hash subject) {
+        return Bls.isAvailable()
+                ? BlsSecretKey.derive(owner.secret()).sign(subject)
+                : Bytes.of(new byte[AggregateScheme.SUM_BYTES]);
+    }
+
+    @Override
+    public @Nullable Place place(Hash roll) {
+        return places().stream()
+                .filter(place -> place.roll().equals(roll))
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public void store(Place place) {
+        Stream<Place> others = places().stream().filter(other -> !other.roll().equals(place.roll()));
+        places = Stream.concat(Stream.of(place), others).limit(PLACES_MAX).toList();
+        RecordWriter to = new RecordWriter().u8(places.size());
+        places.forEach(each -> each.write(to));
+        store.persistAsync(Map.of(PLACES, to.toBytes()));
+    }
+
+    /** A new authority may sign the same rows, so the root alone does not show that a stored place is still valid. */
+    private List<Place> places() {
+        if (places == null) {
+            RecordReader from = new RecordReader(store.readAll().getOrDefault(PLACES, Bytes.NONE));
+            places = from.list(from.u8(), Place::read).stream()
+                    .filter(place -> place.isSignedBy(authority, signatures, new Hasher()))
+                    .toList();
+        }
+        return places;
+    }
+
+    @Override
+    public @Nullable Roll roll(Hash root) {
+        Roll roll = board.roll();
+        return roll != null && roll.header().root().equals(root) ? roll : null;
+    }
+
+    @Override
+    public DecisionStore store() {
+        return store;
+    }
+}

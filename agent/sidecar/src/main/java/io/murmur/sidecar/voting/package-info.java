@@ -1,5 +1,0 @@
-/** The HTTP API for questions and voters, and the publishing of passports and revocations. */
-@NullMarked
-package io.murmur.sidecar.voting;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package io.murmur.sidecar.write;
-
-import io.murmur.protocol.agent.EntryDraft;
-
-/** One entry of an atomic batch, with a condition that must hold for the whole batch to be written. */
-public record GuardedDraft(EntryDraft draft, Condition condition) {}

@@ -1,5 +1,0 @@
-/** Writes of entries at a running agent, with their preconditions and trace contexts. */
-@NullMarked
-package io.murmur.sidecar.write;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.aggregate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package io.murmur.sidecar.api.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.dialect.Dialects;
+import io.murmur.protocol.manual.Page;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Checks responses against {@code docs/openapi.yaml}. {@link Requests} applies it to every response, and undocumented
+ * fields fail.
+ */
+final class Contract {
+    private static final JsonNode DOCUMENT = read();
+    private static final SchemaRegistry REGISTRY = SchemaRegistry.withDialect(Dialects.getOpenApi31());
+    private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
+
+    private Contract() {}
+
+    private static JsonNode read() {
+        try {
+            JsonNode document = new YAMLMapper()
+                    .readTree(Page.root().resolve("docs/openapi.yaml").toFile());
+            document.at("/components/schemas")
+                    .forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
+            return document;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns all documented operations, each as a method and a path. */
+    static List<String> requests() {
+        return DOCUMENT.get("paths").properties().stream()
+                .flatMap(path -> path.getValue().properties().stream()
+                        .map(operation -> operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey()))
+                .toList();
+    }
+
+    /** Fails if a response does not match its description. */
+    static void check(HttpRequest request, HttpResponse<String> response) {
+        String what = request.method() + " " + request.uri().getRawPath() + ": " + response.statusCode();
+        JsonNode responses = path(request.uri().getRawPath())
+                .path(request.method().toLowerCase(Locale.ROOT))
+                .path("responses");
+        JsonNode described = responses.path(String.valueOf(response.statusCode()));
+        if (described.isMissingNode() || described.has("$ref")) {
+            described = DOCUMENT.at("/components/responses/Problem");
+        }
+        String type = response.headers().firstValue("Content-Type").orElse("");
+        if (type.isEmpty()) {
+            assertFalse(described.has("content"), what + " has no body");
+            return;
+        }
+        JsonNode content = described.path("content").path(type);
+        assertFalse(content.isMissingNode(), what + " is not described as " + type);
+        if (type.endsWith("json")) {
+            check(what, content.get("schema"), response.body());
+        }
+    }
+
+    /** Fails if an event does not match its description. */
+    static void check(HttpRequest request, Events.Event event) {
+        String what = request.uri().getPath() + " sent " + event.name();
+        JsonNode described =
+                path(request.uri().getRawPath()).at("/get/responses/200/content/text~1event-stream/x-events");
+        for (JsonNode one : described) {
+            if (one.get("event").asText().equals(event.name())) {
+                if (one.has("data")) {
+                    check(what, one.get("data"), event.data());
+                } else {
+                    assertEquals("{}", event.data(), what);
+                }
+                return;
+            }
+        }
+        throw new AssertionError(what + ", which is not described");
+    }
+
+    /** Returns the documented path that matches a request path, or a missing node. */
+    private static JsonNode path(String requested) {
+        JsonNode paths = DOCUMENT.get("paths");
+        if (paths.has(requested)) {
+            return paths.get(requested);
+        }
+        return paths.properties().stream()
+                .filter(path -> requested.matches(path.getKey().replaceAll("\\{\\w+}", ".*")))
+                .max(Comparator.comparingInt(path -> path.getKey().length()))
+                .map(Map.Entry::getValue)
+                .orElse(DOCUMENT.path("nowhere"));
+    }
+
+    private static void check(String what, JsonNode reference, String body) {
+        Schema schema = SCHEMAS.computeIfAbsent(reference.toString(), _ -> schema(reference));
+        assertEquals(List.of(), schema.validate(body, InputFormat.JSON), () -> what + "\n" + body);
+    }
+
+    private static Schema schema(JsonNode reference) {
+        ObjectNode schema = reference.deepCopy();
+        schema.set("components", DOCUMENT.get("components"));
+        return REGISTRY.getSchema(schema.toString(), InputFormat.JSON);
+    }
+}

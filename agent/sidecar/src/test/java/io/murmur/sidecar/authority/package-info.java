@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.authority;
-
-import org.jspecify.annotations.NullMarked;

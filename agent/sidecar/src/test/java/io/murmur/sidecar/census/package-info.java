@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.census;
-
-import org.jspecify.annotations.NullMarked;

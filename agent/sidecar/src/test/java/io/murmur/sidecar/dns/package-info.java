@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.dns;
-
-import org.jspecify.annotations.NullMarked;

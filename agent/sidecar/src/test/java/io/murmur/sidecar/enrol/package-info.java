@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.enrol;
-
-import org.jspecify.annotations.NullMarked;

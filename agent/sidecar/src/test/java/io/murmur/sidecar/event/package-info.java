@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.event;
-
-import org.jspecify.annotations.NullMarked;

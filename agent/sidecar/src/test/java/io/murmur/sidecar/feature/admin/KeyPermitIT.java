@@ -1,0 +1,99 @@
+package io.murmur.sidecar.feature.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.host.publish.Publisher;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.trust.authority.KeyPermit;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.WrappedKey;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With an authority and proven senders, only an agent with a permit changes the swarm's keys. */
+@Timeout(120)
+class KeyPermitIT {
+    @TempDir
+    private Path folder = Path.of("");
+
+    private static CommandResult at(Sidecar agent, String... words) {
+        String api = "--api=127.0.0.1:" + Requests.to(agent).address().getPort();
+        return CommandResult.of(Stream.concat(Stream.of(words), Stream.of(api)).toArray(String[]::new));
+    }
+
+    private String permit(Sidecar agent) {
+        String id = Encodings.hex(agent.node().self().id());
+        CommandResult.of("ca", "permit", id, "--key=" + folder.resolve("authority.key"), "--out=" + folder)
+                .assertSuccess();
+        return folder.resolve(id + ".permit").toString();
+    }
+
+    private static List<Integer> keys(Sidecar agent) {
+        return agent.operations().keys().ring().keyIds();
+    }
+
+    /** Publishes a plan that adds a key, past the agent's own check, and waits until another agent has handled it. */
+    private static void forge(Sidecar liar, @Nullable KeyPermit permit, Sidecar honest) {
+        Keyring ring = liar.operations().keys().ring();
+        String key = Keyring.generate(new SecureRandom());
+        KeyPlan plan = KeyPlan.of(ring.keyIds(), null)
+                .plus(new KeyPlan.Item(Keyring.keyId(key), Bytes.of(WrappedKey.wrap(ring, key, new SecureRandom()))));
+        Outcome outcome = new Publisher(liar.node())
+                .writeOnce(KeyEntries.PLAN, new IssuedPlan(plan, permit).encode(), Lifetime.FOREVER)
+                .join();
+        Entry written = assertInstanceOf(Outcome.Written.class, outcome).entry();
+        Eventually.until(() -> written.equals(honest.node().view().state().get(written.key())));
+        honest.operations().keys().tick();
+    }
+
+    @Test
+    void theOthersFollowOnlyTheAgentThatThePermitNamesUntilItIsRevoked() throws Exception {
+        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+        String settings = "security: {envelopeMin: 3, authority: '%s'}".formatted(folder.resolve("authority.pub"));
+        try (RotatingSwarm swarm = new RotatingSwarm(folder, settings)) {
+            Sidecar trusted = swarm.start();
+            Sidecar liar = swarm.start();
+            List<Integer> first = keys(trusted);
+            String permit = permit(trusted);
+
+            assertTrue(at(trusted, "keys", "add").err().contains("murmur ca permit"));
+            assertTrue(at(liar, "keys", "permit", permit).err().contains("the permit is for agent"));
+            forge(liar, null, trusted);
+            forge(liar, SwarmFile.KEY_PERMIT.read(Path.of(permit)), trusted);
+            forge(liar, new KeyPermit(liar.node().self().id(), 0, Long.MAX_VALUE, Bytes.of(new byte[64])), trusted);
+            assertEquals(first, keys(trusted));
+
+            at(trusted, "keys", "permit", permit).assertSuccess();
+            trusted.operations().keys().add();
+            Eventually.until(() -> keys(liar).size() == 2);
+            assertEquals(keys(trusted), keys(liar));
+
+            List<Integer> second = keys(trusted);
+            KeyPermit stolen = SwarmFile.KEY_PERMIT.read(Path.of(permit(liar)));
+            String id = Encodings.hex(liar.node().self().id());
+            at(trusted, "revoke", "--member=" + id, "--key=" + folder.resolve("authority.key"))
+                    .assertSuccess();
+            Eventually.until(
+                    () -> Requests.to(trusted).get("/v1/revocations").body().contains(id));
+            forge(liar, stolen, trusted);
+            assertEquals(second, keys(trusted));
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.murmur.sidecar.feature.enrol;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.Config;
+import io.murmur.config.HostPort;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.pair.HostChannel;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.Passport;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The bytes of delegations, delegated passports, join tokens and their messages. */
+class EnrolmentFormatTest {
+    private static final long NOW = 1_900_000_000_000L;
+    private static final Duration MONTH = Duration.ofDays(30);
+
+    private final InstantSource clock = InstantSource.fixed(Instant.ofEpochMilli(NOW));
+    private final Authority authority = new Authority(key(1), clock, new SecureRandom());
+    private final Trust trust = new Trust(key(1).publicKey(), _ -> false, new VoteSignatures(), clock);
+    private final Delegation delegation = authority.delegate(key(2).publicKey(), "fleet", MONTH.multipliedBy(2), MONTH);
+    private final Credential credential =
+            Credential.issue(key(2), delegation, key(3).publicKey(), "ada", List.of(key(5).publicKey()), NOW);
+    private final JoinToken token = new JoinToken(key(4), new HostPort("::1", 7946));
+
+    private static OwnerKey key(int number) {
+        byte[] secret = new byte[OwnerKey.SECRET_BYTES];
+        Arrays.fill(secret, (byte) number);
+        return OwnerKey.of(secret, new Hasher());
+    }
+
+    private static Bytes bytes(String base64) {
+        return Bytes.of(Base64.getMimeDecoder().decode(base64));
+    }
+
+    @Test
+    void aResponseWithADelegatedPassportKeepsItsBytes() {
+        Bytes written = bytes("""
+            AQAAAAAAAAAHAAIBgTl3Dqh9F19Wo1Rmw0x+zMuNipG07jeiXfYPW4/Js5QABWZsZWV0AAABu5XQyAAAAAAAmn7IAIdYwrH39MRY
+            unBsaSbsN3w0G9baxYw6nwLoBTKxHDsXLryAjChCdIm+w5A4Ru4D4badzSzn1SoFwgxodn9rZggBbnoc3Smwt4/ROvTFWY/v9O8q
+            lxZuPKby5Pv8zYBQW/HtSSjGKNHCxurpAziQWZVhKVknOlxj+TY2wUYUrIc30QADYWRhAAABumCcSYAAAAG6+1IAAC6JMHsDnseF
+            5+Ik/2AyfLL1GV4pXiYjn0VLzlQohVeDEJfeeuF+WVVoNRV9ngI/dNICdSZ77dl4FZyathn6tgY=""");
+        EnrolmentResponse response = new EnrolmentResponse.Granted(7, credential);
+        assertEquals(response, EnrolmentResponse.read(written));
+        assertEquals(written, response.encode());
+        assertNull(trust.validate(credential));
+    }
+
+    @Test
+    void aTokenAndItsRequestKeepTheirBytes() {
+        JoinToken parsed = JoinToken.parse("murmur-join-BAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQ@[::1]:7946");
+        assertNotNull(parsed);
+        assertEquals(token.issuer(), parsed.issuer());
+        Bytes unpadded = bytes("""
+            AQAAAAAAAAAHQXhm5oFsCuztSSjGKNHCxurpAziQWZVhKVknOlxj+TY2wUYUrIc30QADYWRhAAC0Q3kf4puEEgBADdsNAgwskB5y
+            RHF1uNMVvUBczG6uUtnThS1voxGzwiiVIImFZwR4ihdgxnlYHBOlqitako8aQjuePAcY+g+8BndwaReR/A12mVmTZN4IkVvQkf70
+            StziPaLDTcAQIyMnDrLWSAl8MgoPd5T4BkYdNDK96eAkaTtQPJzQa85j2wQ=""");
+        Bytes written = Bytes.of(Arrays.copyOf(unpadded.toArray(), 610));
+        assertEquals(EnrolmentRequest.of(7, trust.authority(), key(3), "ada", parsed), EnrolmentRequest.read(written));
+    }
+
+    @Test
+    void aSavedTokenKeepsItsUses(@TempDir Path folder) throws IOException {
+        Bytes written = bytes("AcqTrBcFGHBx1nuDx/8O/oEI6OxFMFdddyaHkzPb2r58AAABumDTOAEAAAACpmX7c7IsSqw=");
+        Files.write(folder.resolve(Encodings.hex(token.id()) + ".token"), written.toArray());
+        assertEquals(
+                List.of(new JoinTokens.Status(token.id(), key(4).publicKey(), NOW + 1, 2, 1)),
+                new JoinTokens(folder).list());
+    }
+
+    @Test
+    void theLongestPassportFitsAGreetingAndItsRenewalAHostMessage() {
+        Delegation longest =
+                authority.delegate(key(2).publicKey(), "p".repeat(Passport.PRINCIPAL_BYTES_MAX), MONTH, MONTH);
+        String name = "n".repeat(Member.NAME_BYTES_MAX);
+        List<Bytes> issuers = IntStream.range(10, 30)
+                .mapToObj(number -> key(number).publicKey())
+                .toList();
+        Credential full = Credential.issue(key(2), longest, key(3).publicKey(), name, issuers, NOW);
+        assertTrue(full.encode().length() <= Credential.BYTES_MAX);
+        EnrolmentRequest renewal = EnrolmentRequest.of(7, trust.authority(), key(3), name, full);
+        assertTrue(renewal.encode().length() <= HostChannel.BODY_BYTES_MAX);
+        assertEquals(renewal, EnrolmentRequest.read(renewal.encode()));
+    }
+
+    @Test
+    void noChangedPassportIsValid() {
+        for (int at = 0; at < credential.encode().length(); at++) {
+            byte[] changed = credential.encode().toArray();
+            changed[at] ^= (byte) (1 << (at % 8));
+            Credential read = Credential.read(Bytes.of(changed));
+            assertTrue(read == null || trust.validate(read) == Passport.ValidationError.FOREIGN, "byte " + at);
+        }
+    }
+
+    @Test
+    void anIssuerCannotExceedItsDelegation() {
+        for (Credential excessive : List.of(
+                signed(NOW, NOW + MONTH.toMillis() + 1),
+                signed(delegation.untilMillis() - 1, delegation.untilMillis() + 1))) {
+            assertEquals(Passport.ValidationError.FOREIGN, trust.validate(excessive));
+        }
+        assertNull(trust.validate(signed(NOW, NOW + MONTH.toMillis())));
+    }
+
+    /** Returns a passport with any validity, and the issuer's signature. */
+    private Credential signed(long issuedMillis, long untilMillis) {
+        long fromMillis = issuedMillis - (NOW - credential.passport().fromMillis());
+        Passport passport = new Passport(key(3).publicKey(), 0, "ada", "fleet", 0, fromMillis, untilMillis, Bytes.NONE);
+        byte[] unsigned =
+                new Credential(passport, delegation, List.of()).encode().toArray();
+        Bytes signature = key(2).sign(new Hasher().hash(Domain.PASSPORT, unsigned, 0, unsigned.length));
+        return new Credential(passport.signed(signature), delegation, List.of());
+    }
+
+    @Test
+    void aTokenIsReadAsEditorsSaveIt(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("join.token");
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            Files.writeString(file, "\uFEFF" + token.text() + " \r\n", charset);
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            assertEquals(
+                    token.text(),
+                    JoinToken.configured(settings("joinTokenFile", file)).text());
+        }
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        IOException open = assertThrows(IOException.class, () -> JoinToken.configured(settings("joinTokenFile", file)));
+        assertTrue(String.valueOf(open.getMessage()).contains("is open to others"));
+    }
+
+    @Test
+    void noMessageContainsTheSecret() {
+        String secret = token.text().substring(12, 40);
+        Config.Security truncated = settings("joinToken", token.text().substring(0, 50));
+        IOException error = assertThrows(IOException.class, () -> JoinToken.configured(truncated));
+        for (Object shown : List.of(error, token, truncated)) {
+            assertFalse(shown.toString().contains(secret), shown.toString());
+        }
+    }
+
+    private static Config.Security settings(String key, Object value) {
+        return TestSwarm.parse(
+                        "{security: {authority: a, passport: p, %s: '%s'}, store: {dataDir: d}}".formatted(key, value))
+                .security();
+    }
+}

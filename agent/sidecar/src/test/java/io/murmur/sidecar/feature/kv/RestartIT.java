@@ -1,0 +1,120 @@
+package io.murmur.sidecar.feature.kv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.TestSwarm;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Agents of a hierarchical swarm that have a data directory rejoin their group after a restart. */
+@Timeout(120)
+class RestartIT {
+    private final TestSwarm fixture = new TestSwarm();
+    private final List<Sidecar> swarm = new ArrayList<>();
+    private final List<Integer> ports = Ports.free(9);
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    /** Three agents are one group, and nine are three. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 9})
+    void agentsKeepTheirGroupAcrossSingleAndFullRestarts(int agents) throws Exception {
+        swarm.addAll(fixture.startTree(agents, this::settings));
+        List<String> groups = new ArrayList<>();
+        for (Sidecar sidecar : swarm) {
+            groups.add(group(sidecar));
+            Requests.to(sidecar).put("/v1/entries/greeting?scope=group", groups.getLast());
+        }
+        for (Sidecar sidecar : swarm) {
+            Eventually.until(() -> entries(sidecar).contains(group(sidecar)));
+        }
+
+        restart(List.of(1));
+        assertGroups(groups);
+        fixture.awaitTree();
+        long term = awaitLeaderTerm();
+        assertGroups(groups);
+
+        restart(IntStream.range(0, agents).boxed().toList());
+        assertGroups(groups);
+        fixture.awaitTree();
+        assertTrue(awaitLeaderTerm() >= term, "terms never decrease");
+        assertGroups(groups);
+    }
+
+    /** Asserts that each agent is in its group, and has that group's entry. */
+    private void assertGroups(List<String> groups) throws Exception {
+        for (int i = 0; i < swarm.size(); i++) {
+            assertEquals(groups.get(i), group(swarm.get(i)));
+            assertTrue(entries(swarm.get(i)).contains(groups.get(i)));
+        }
+    }
+
+    /** Stops all these agents, then restarts them on the same addresses. */
+    private void restart(List<Integer> indices) throws Exception {
+        indices.forEach(index -> fixture.stop(swarm.get(index)));
+        for (int index : indices) {
+            String seed = index == 0 ? "" : "'127.0.0.1:" + ports.getFirst() + "'";
+            String join = "{agent: {join: [%s]}}".formatted(seed);
+            swarm.set(index, fixture.start(fixture.config(TestSwarm.TREE, settings(index), join)));
+        }
+    }
+
+    private String settings(int index) {
+        return """
+                agent: {name: agent-%d, bind: '127.0.0.1:%d'}
+                store: {dataDir: '%s', interval: 100ms}
+                api: {watchHistory: 16, watchersMax: 8}
+                """.formatted(index, ports.get(index), directory.resolve("agent-" + index));
+    }
+
+    /** Waits until exactly one agent acts as leader of the first agent's group, and returns its term. */
+    private long awaitLeaderTerm() throws Exception {
+        return Eventually.read(this::actingLeaders, acting -> acting.size() == 1)
+                .getFirst()
+                .term();
+    }
+
+    private List<LeaderDocument> actingLeaders() throws Exception {
+        List<LeaderDocument> acting = new ArrayList<>();
+        for (Sidecar sidecar : swarm) {
+            LeaderDocument seen =
+                    Json.read(Requests.to(sidecar).get("/v1/leader").body(), LeaderDocument.class);
+            if (seen.acts() && group(swarm.getFirst()).equals(seen.group())) {
+                acting.add(seen);
+            }
+        }
+        return acting;
+    }
+
+    private static String group(Sidecar agent) throws IOException, InterruptedException {
+        TreeDocument tree = Json.read(Requests.to(agent).get("/v1/tree").body(), TreeDocument.class);
+        return tree.groups().getFirst().group();
+    }
+
+    private static String entries(Sidecar agent) throws IOException, InterruptedException {
+        return Requests.to(agent).get("/v1/entries?scope=group&prefix=greeting").body();
+    }
+}

@@ -1,0 +1,96 @@
+package io.murmur.sidecar.feature.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.murmur.ledger.api.Ledger;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.Eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A running ledger switches to passports, and then shuts out a revoked agent. */
+@Timeout(240)
+class LedgerAdmissionIT {
+    private static final List<String> NAMES = List.of("ada", "ben", "cleo");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private Path file(String agent, String kind) {
+        return folder.resolve(agent).resolve(agent + "." + kind);
+    }
+
+    private void sign(String command, Path file) {
+        CommandResult.of("ca", command, "--key=" + folder.resolve("authority.key"), file.toString())
+                .assertSuccess();
+    }
+
+    private Map<String, String> settings(String agent, boolean admission) {
+        return Map.of(
+                "security.authority",
+                folder.resolve("authority.pub").toString(),
+                "security.passport",
+                file(agent, "passport").toString(),
+                "security.envelopeMin",
+                admission ? "3" : "1",
+                "security.admission",
+                admission ? "passport" : "key");
+    }
+
+    private static void awaitWrite(LocalLedger ledger, String agent) {
+        Eventually.until(() -> ledger.at(agent, "ledger put last " + agent).code() == 0);
+    }
+
+    private static void awaitStatus(LocalLedger ledger, String agent, String words) {
+        Eventually.until(() -> {
+            CommandResult status = ledger.at(agent, "ledger status");
+            return (status.out() + status.err()).contains(words);
+        });
+    }
+
+    @Test
+    void aRevokedAgentNeitherReadsNorFollowsTheLedger() throws Exception {
+        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+        try (LocalLedger ledger = new LocalLedger(folder, NAMES.toArray(String[]::new))) {
+            for (String name : NAMES) {
+                ledger.start(name, settings(name, false));
+                Eventually.until(() -> Files.exists(file(name, "request")));
+                sign("issue", file(name, "request"));
+            }
+            ledger.awaitLeaders();
+            for (String name : NAMES) {
+                ledger.stop(name);
+                ledger.start(name, settings(name, true));
+                NAMES.forEach(each -> awaitWrite(ledger, each));
+            }
+
+            sign("revoke", file("cleo", "passport"));
+            ledger.at("ada", "revoke " + file("cleo", "revocation")).assertSuccess();
+            String refusal =
+                    "cleo is missing (127.0.0.1:" + ledger.port("cleo") + " is refused: its passport is revoked)";
+            awaitStatus(ledger, "ada", refusal);
+            awaitStatus(ledger, "ben", refusal);
+            awaitStatus(
+                    ledger,
+                    "cleo",
+                    "the ledger requires admission, and this agent is not admitted: its passport is revoked");
+
+            Ledger revoked =
+                    Objects.requireNonNull(ledger.agent("cleo").ledger()).ledger();
+            Eventually.until(() -> revoked.status().shards().stream()
+                    .allMatch(shard -> shard.leader().isEmpty()));
+            awaitWrite(ledger, "ada");
+            assertThrows(
+                    CompletionException.class,
+                    () -> revoked.within(Duration.ofSeconds(2)).get("last").join());
+        }
+    }
+}

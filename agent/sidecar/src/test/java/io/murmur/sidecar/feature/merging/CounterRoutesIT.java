@@ -1,0 +1,123 @@
+package io.murmur.sidecar.feature.merging;
+
+import static io.murmur.sidecar.api.http.Requests.assertProblem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What one agent promises about a counter. */
+class CounterRoutesIT {
+    private static final int BURST = 50;
+    private static final String ONE = "{\"amount\": 1}";
+
+    private final TestSwarm swarm = new TestSwarm();
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    private static HttpResponse<String> add(Sidecar agent, String name, String body) throws Exception {
+        Requests api = Requests.to(agent);
+        return api.send(api.request("/v1/counters/" + name).POST(BodyPublishers.ofString(body)));
+    }
+
+    private static long value(Sidecar agent) throws Exception {
+        return Json.read(Requests.to(agent).get("/v1/counters/jobs").body(), CounterDocument.class)
+                .value()
+                .longValueExact();
+    }
+
+    private static void burst(Sidecar agent) throws Exception {
+        for (int i = 0; i < BURST; i++) {
+            assertEquals(200, add(agent, "jobs", ONE).statusCode());
+        }
+    }
+
+    private Sidecar start(String settings) {
+        return swarm.start("{store: {dataDir: '%s', %s}}".formatted(directory, settings));
+    }
+
+    @Test
+    void aReadIncludesEveryAcknowledgedAddition() throws Exception {
+        Sidecar agent = swarm.start();
+        for (int i = 1; i <= BURST; i++) {
+            add(agent, "jobs", ONE);
+            assertEquals(i, value(agent));
+        }
+    }
+
+    @Test
+    void aDeletionReturnsTheLastValueAndFreesTheName() throws Exception {
+        Sidecar agent = swarm.start();
+        Requests api = Requests.to(agent);
+        burst(agent);
+
+        String deleted = api.send(api.request("/v1/counters/jobs").DELETE()).body();
+
+        assertEquals(BURST, Json.read(deleted, CounterDocument.class).value().intValueExact());
+        assertEquals(0, value(agent));
+        assertEquals(200, api.send(api.request("/v1/counters/jobs").DELETE()).statusCode());
+        assertEquals(200, api.put("/v1/sets/jobs/elements/a", "").statusCode());
+    }
+
+    @Test
+    void aRefusedAdditionChangesNothing() throws Exception {
+        Sidecar agent = swarm.start();
+        add(agent, "jobs", "{\"amount\": 5, \"id\": \"a\"}");
+        Requests.to(agent).put("/v1/sets/blocked/elements/a", "");
+        assertProblem(409, add(agent, "jobs", "{\"amount\": 6, \"id\": \"a\"}"));
+        assertProblem(409, add(agent, "jobs", "{\"amount\": " + Long.MAX_VALUE + "}"));
+        assertProblem(409, add(agent, "blocked", ONE));
+        assertProblem(409, Requests.to(agent).get("/v1/counters/blocked"));
+        assertProblem(400, add(agent, "a%0Ab", ONE));
+        for (String body : List.of(
+                "",
+                "3",
+                "{\"amount\": 0.5}",
+                "{\"amount\": 9223372036854775808}",
+                "{\"by\": 1}",
+                "{}",
+                "{\"amount\": null}",
+                "{\"amount\": 1, \"id\": \"\"}")) {
+            assertProblem(400, add(agent, "jobs", body));
+        }
+        assertEquals(5, value(agent));
+    }
+
+    @Test
+    void withSyncACrashLosesNoAdditionAndNoId() throws Exception {
+        Sidecar agent = start("sync: always, interval: 1m");
+        add(agent, "jobs", "{\"amount\": 1, \"id\": \"a\"}");
+        burst(agent);
+        agent.node().kill();
+        swarm.stop(agent);
+        Sidecar restarted = start("sync: always");
+        assertTrue(
+                add(restarted, "jobs", "{\"amount\": 1, \"id\": \"a\"}").body().contains("\"repeated\":true"));
+        assertEquals(BURST + 1, value(restarted));
+    }
+
+    @Test
+    void aStopLosesNoAddition() throws Exception {
+        Sidecar agent = start("interval: 1m");
+        burst(agent);
+        swarm.stop(agent);
+        assertEquals(BURST, value(start("interval: 1m")));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.feature.service;
+
+import org.jspecify.annotations.NullMarked;

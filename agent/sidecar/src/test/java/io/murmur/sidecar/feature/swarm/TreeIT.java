@@ -1,0 +1,269 @@
+package io.murmur.sidecar.feature.swarm;
+
+import static io.murmur.sidecar.api.http.Requests.assertProblem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.api.http.ApiServer;
+import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.CountDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.GroupDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.NodeDocument;
+import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A hierarchical swarm of real agents on loopback, as applications see it. */
+@Timeout(120)
+class TreeIT {
+    private static final int AGENTS = 5;
+
+    private final TestSwarm swarm = new TestSwarm();
+
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    @Test
+    void aGroupHasOneActingLeaderAndReplacesItWhenItDies() throws Exception {
+        start("hierarchical", AGENTS);
+        for (Sidecar sidecar : swarm.agents()) {
+            await(sidecar, "/v1/members", "\"live\":" + AGENTS);
+        }
+        List<LeaderDocument> views = watchUntil(swarm.agents(), document -> document.leader() != null);
+        assertEquals(
+                1,
+                views.stream()
+                        .map(LeaderDocument::leader)
+                        .map(TreeIT::id)
+                        .distinct()
+                        .count());
+        assertEquals(1, views.stream().map(LeaderDocument::term).distinct().count());
+        Sidecar leader =
+                swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        watchUntil(List.of(leader), LeaderDocument::acts);
+        assertEquals(1, swarm.agents().stream().filter(TreeIT::acts).count());
+        awaitSummary(leader, AGENTS);
+        awaitDeputies(leader);
+        for (Sidecar sidecar : swarm.agents()) {
+            awaitCount(sidecar, AGENTS);
+        }
+
+        long term = leader(leader).term();
+        List<Sidecar> rest =
+                swarm.agents().stream().filter(one -> one != leader).toList();
+        leader.node().kill();
+        List<LeaderDocument> later = watchUntil(rest, document -> document.leader() != null && document.term() > term);
+        assertEquals(
+                1,
+                later.stream()
+                        .map(LeaderDocument::leader)
+                        .map(TreeIT::id)
+                        .distinct()
+                        .count());
+        Sidecar successor = rest.stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        watchUntil(List.of(successor), LeaderDocument::acts);
+        assertEquals(1, rest.stream().filter(TreeIT::acts).count());
+
+        Requests.to(rest.getFirst()).put("/v1/entries/greeting", "hello");
+        for (Sidecar sidecar : rest) {
+            await(sidecar, "/v1/entries?prefix=greeting", "\"hello\"");
+        }
+        assertCommandsShowTree(successor);
+        for (Sidecar sidecar : rest) {
+            CountDocument count = awaitCount(sidecar, AGENTS - 1);
+            assertEquals(0, count.height());
+            awaitHolders(sidecar, AGENTS - 1);
+        }
+    }
+
+    /** Waits until this agent reports the given count, not as partial, and full convergence. */
+    private static CountDocument awaitCount(Sidecar agent, int agents) throws Exception {
+        return Eventually.read(
+                () -> Json.read(Requests.to(agent).get("/v1/count").body(), CountDocument.class),
+                count -> count.live() == agents && Double.valueOf(1).equals(count.share()) && !count.partial());
+    }
+
+    /** Waits until all agents are known to have the entry, then checks the command's output. */
+    private static void awaitHolders(Sidecar agent, int agents) throws Exception {
+        await(agent, "/v1/count/greeting", "\"holders\":" + agents);
+        StringWriter out = new StringWriter();
+        PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
+        assertEquals(
+                0, Murmur.run(new PrintWriter(out, true), nowhere, "count", "--key", "greeting", "--api", url(agent)));
+        assertTrue(out.toString().startsWith(agents + " agents in 1 group:"), out.toString());
+        assertTrue(out.toString().contains(agents + " hold it"), out.toString());
+    }
+
+    private static String url(Sidecar agent) {
+        ApiServer api = agent.api();
+        assertNotNull(api);
+        return "http://127.0.0.1:" + api.bound().getPort();
+    }
+
+    /** Waits until the leader counts all members, then checks its view of the group. */
+    private static void awaitSummary(Sidecar leader, int members) throws Exception {
+        await(leader, "/v1/tree", "\"live\":" + members);
+        TreeDocument tree = Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class);
+        GroupDocument group = tree.groups().getFirst();
+        assertEquals("leader", group.role());
+        assertTrue(group.acts());
+        assertFalse(tree.cutOff());
+        assertEquals(tree.self(), group.leader());
+        assertEquals(members, group.members());
+    }
+
+    private static void assertCommandsShowTree(Sidecar agent) {
+        StringWriter out = new StringWriter();
+        String url = url(agent);
+        PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
+        assertEquals(0, Murmur.run(new PrintWriter(out, true), nowhere, "tree", "--api", url));
+        assertTrue(out.toString().contains(agent.node().self().name()), out.toString());
+        assertTrue(out.toString().contains(", this agent"), out.toString());
+        assertEquals(0, Murmur.run(new PrintWriter(out, true), nowhere, "leader", "--api", url));
+        assertEquals(
+                0, Murmur.run(new PrintWriter(out, true), nowhere, "leader", "--watch", "--count", "1", "--api", url));
+    }
+
+    @Test
+    void aFlatSwarmHasNoTree() throws Exception {
+        start("flat", 1);
+        Requests api = Requests.to(swarm.agents().getFirst());
+        for (String path : List.of("/v1/tree", "/v1/leader", "/v1/leader/watch")) {
+            assertEquals(
+                    "urn:murmur:problem:flat", assertProblem(404, api.get(path)).type());
+        }
+    }
+
+    @Test
+    void aFlatSwarmIsCountedByTheRoster() throws Exception {
+        start("flat", 2);
+        for (Sidecar sidecar : swarm.agents()) {
+            await(sidecar, "/v1/count", "\"live\":2");
+        }
+        assertProblem(404, Requests.to(swarm.agents().getFirst()).get("/v1/count/nothing"));
+        assertProblem(400, Requests.to(swarm.agents().getFirst()).get("/v1/count?key=nothing"));
+    }
+
+    @Test
+    void anAgentWithoutAGroupCannotCount() throws Exception {
+        start("hierarchical", 1);
+        Sidecar orphan = startOrphan();
+        assertEquals(
+                "urn:murmur:problem:uncounted",
+                assertProblem(503, Requests.to(orphan).get("/v1/count")).type());
+    }
+
+    /** Starts an agent whose only seed is dead. */
+    private Sidecar startOrphan() throws Exception {
+        swarm.agents().getFirst().node().kill();
+        start("hierarchical", 1);
+        return swarm.agents().getLast();
+    }
+
+    @Test
+    void aWatchReportsThatAnIsolatedLeaderStopsActing() throws Exception {
+        start("hierarchical", 3);
+        for (Sidecar sidecar : swarm.agents()) {
+            await(sidecar, "/v1/members", "\"live\":3");
+        }
+        Sidecar leader = leaderThatActs();
+        awaitDeputies(leader);
+        try (Events events = Requests.to(leader).events("/v1/leader/watch", null)) {
+            LeaderDocument first = Json.read(events.next().data(), LeaderDocument.class);
+            assertTrue(first.acts());
+            swarm.agents().stream()
+                    .filter(one -> one != leader)
+                    .forEach(one -> one.node().kill());
+            LeaderDocument last = first;
+            while (last.acts()) {
+                last = Json.read(events.next().data(), LeaderDocument.class);
+            }
+            assertEquals(null, last.leaseEndsMillis());
+        }
+        assertFalse(leader(leader).acts());
+    }
+
+    private Sidecar leaderThatActs() throws Exception {
+        watchUntil(swarm.agents(), document -> document.leader() != null);
+        Sidecar leader =
+                swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        watchUntil(List.of(leader), LeaderDocument::acts);
+        return leader;
+    }
+
+    /** Waits until all other agents are in the group's configuration, which is when they become deputies. */
+    private void awaitDeputies(Sidecar leader) throws Exception {
+        var _ = Eventually.read(
+                () -> Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class),
+                tree -> tree.groups().getFirst().deputies().size()
+                        >= swarm.agents().size() - 1);
+    }
+
+    // --- the swarm -------------------------------------------------------------------------------------------------
+
+    private void start(String topology, int agents) {
+        for (int i = 0; i < agents; i++) {
+            swarm.start("{swarm: {topology: " + topology + "}, api: {watchHistory: 16, watchersMax: 8}}");
+        }
+    }
+
+    /** Blocks until each agent's watch reports a matching document. */
+    private static List<LeaderDocument> watchUntil(List<Sidecar> agents, Predicate<LeaderDocument> expected)
+            throws IOException, InterruptedException {
+        List<LeaderDocument> found = new ArrayList<>();
+        for (Sidecar agent : agents) {
+            try (Events events = Requests.to(agent).events("/v1/leader/watch", null)) {
+                LeaderDocument document;
+                do {
+                    Events.Event event = events.next();
+                    assertEquals("leader", event.name());
+                    document = Json.read(event.data(), LeaderDocument.class);
+                } while (!expected.test(document));
+                found.add(document);
+            }
+        }
+        return found;
+    }
+
+    private static void await(Sidecar agent, String path, String expected) throws Exception {
+        var _ = Eventually.read(() -> Requests.to(agent).get(path).body(), body -> body.contains(expected));
+    }
+
+    private static LeaderDocument leader(Sidecar agent) {
+        try {
+            return Json.read(Requests.to(agent).get("/v1/leader").body(), LeaderDocument.class);
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static boolean leads(Sidecar agent) {
+        return leader(agent).leads();
+    }
+
+    private static boolean acts(Sidecar agent) {
+        return leader(agent).acts();
+    }
+
+    private static String id(NodeDocument node) {
+        return node == null ? "" : node.id();
+    }
+}

@@ -1,0 +1,130 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.health.Troubles.Report;
+import io.murmur.telemetry.export.ExportListener.Export;
+import io.murmur.telemetry.export.ExportListener.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what an operator sees when the OTLP receiver fails and recovers. */
+class ExportHealthTest {
+    private static final String URL = "http://127.0.0.1:4318";
+    private static final Logger LOG = Logger.getLogger(Troubles.class.getName());
+
+    private final Troubles troubles = new Troubles();
+    private final Lines lines = new Lines();
+    private long now = 7;
+    private final ExportHealth health = new ExportHealth(URL, troubles, () -> now);
+
+    @BeforeEach
+    void listen() {
+        LOG.addHandler(lines);
+    }
+
+    @AfterEach
+    void stopListening() {
+        LOG.removeHandler(lines);
+    }
+
+    private void advance(long seconds) {
+        now += TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    private void accept(Kind kind) {
+        health.start(kind, 10).succeeded();
+    }
+
+    private void fail(Kind kind, int count) {
+        health.start(kind, count).failed(false, "connection failed");
+    }
+
+    private void reject(Kind kind, int count) {
+        health.start(kind, count).failed(true, "HTTP status 503");
+    }
+
+    private List<Trouble> now() {
+        return troubles.active().stream().map(Report::trouble).toList();
+    }
+
+    @Test
+    void anOutageLogsOneLineAtItsStartAndOneAtItsEnd() {
+        health.dropped(5);
+        accept(Kind.METRICS);
+        for (int i = 0; i < 360; i++) {
+            fail(Kind.TRACES, 1);
+            health.dropped(5 + i);
+            fail(Kind.METRICS, 0);
+            fail(Kind.LOGS, 2);
+            advance(10);
+            assertEquals(List.of(Trouble.TELEMETRY), now());
+        }
+        accept(Kind.LOGS);
+        accept(Kind.METRICS);
+        accept(Kind.TRACES);
+        accept(Kind.METRICS);
+        assertEquals(List.of(), now());
+        assertEquals(
+                List.of(
+                        "cannot export telemetry to " + URL
+                                + "/v1/traces: connection failed. The agent keeps running and retries",
+                        "telemetry export to " + URL + " recovered after 60 minutes; " + (360 * 3 + 359)
+                                + " spans and log records were lost"),
+                lines.seen);
+    }
+
+    @Test
+    void acceptedMetricsDoNotEndTheTroubleWhileTracesAreRejected() {
+        reject(Kind.TRACES, 1);
+        accept(Kind.METRICS);
+        assertEquals(List.of(Trouble.TELEMETRY), now());
+        accept(Kind.TRACES);
+        accept(Kind.METRICS);
+        assertEquals(List.of(), now());
+    }
+
+    @Test
+    void aRejectionExpiresAfterAMinute() {
+        reject(Kind.TRACES, 1);
+        advance(61);
+        accept(Kind.METRICS);
+        assertEquals(List.of(), now());
+    }
+
+    @Test
+    void aLateFailureFromAnEndedOutageIsIgnored() {
+        Export late = health.start(Kind.TRACES, 3);
+        fail(Kind.METRICS, 0);
+        advance(5);
+        accept(Kind.METRICS);
+        late.failed(false, "request timed out");
+        assertEquals(List.of(), now());
+        assertEquals(2, lines.seen.size());
+    }
+
+    /** Captures log messages. */
+    private static final class Lines extends Handler {
+        private final List<String> seen = new ArrayList<>();
+
+        @Override
+        public void publish(LogRecord line) {
+            seen.add(line.getMessage());
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,66 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.telemetry.metric.MetricSet;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Tests an agent's own Prometheus endpoint. */
+class OwnEndpointIT {
+    private static final Pattern NAME = Pattern.compile("# TYPE (\\S+) \\S+");
+    private static final Path REFERENCE = Path.of("../../docs/reference/telemetry.md");
+
+    @Test
+    void metricsHaveTheDocumentedNamesAndTroublesStartAtZero() throws Exception {
+        int port = Ports.free(1).getFirst();
+        URI metrics = URI.create("http://127.0.0.1:" + port + "/metrics");
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                ObservedSwarm swarm = new ObservedSwarm()) {
+            // a trailing slash is common
+            TelemetryConfig both = new TelemetryConfig(
+                    receiver.endpoint() + "/",
+                    ConfigDuration.parse("100ms"),
+                    "127.0.0.1:" + port,
+                    "",
+                    MetricSet.BASIC,
+                    1,
+                    1,
+                    1_000,
+                    8);
+            Sidecar agent = swarm.join(both);
+            ObservedSwarm.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
+            receiver.await("a span", () -> !receiver.spans().isEmpty());
+            String scraped = ObservedSwarm.get(metrics, "text/plain");
+            assertEquals("0.0", store(scraped), scraped);
+            String reference = Files.readString(REFERENCE);
+            List<String> unknown = NAME.matcher(scraped)
+                    .results()
+                    .map(result -> result.group(1))
+                    .filter(name -> !name.equals("target_info") && !reference.contains("`" + name + "`"))
+                    .toList();
+            assertEquals(List.of(), unknown, "metrics missing from the reference");
+
+            agent.node().troubles().raise(Trouble.STORE, "the disk is full");
+            scraped = ObservedSwarm.get(metrics, "text/plain");
+            assertEquals("1.0", store(scraped), scraped);
+        }
+    }
+
+    private static String store(String scraped) {
+        return scraped.lines()
+                .filter(line -> line.startsWith("murmur_agent_troubles{") && line.contains("\"store\""))
+                .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                .findFirst()
+                .orElse("absent");
+    }
+}

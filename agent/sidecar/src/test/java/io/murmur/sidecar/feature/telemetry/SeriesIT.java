@@ -1,0 +1,146 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.Config.Topology;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
+import io.murmur.schema.MurmurAttributes.GatherOutcome;
+import io.murmur.schema.MurmurSpans;
+import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.telemetry.FeatureRecorder;
+import io.murmur.telemetry.Telemetry;
+import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.ExportListener;
+import io.murmur.telemetry.export.ExportSettings;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.AgentSnapshot;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.metric.SwarmGauges;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Bounds the number of time series that an agent exports. */
+class SeriesIT {
+    private static final int SERIES_MAX = 600;
+    /** The limit for the default metric set. */
+    private static final int BASIC = 70;
+    /** The series that appear with dead members, lost groups, legacy agents, gathers and the two rare troubles. */
+    private static final int OCCASIONAL =
+            AgentSnapshot.DEAD_MAX + SwarmGauges.SERIES + GatherOutcome.values().length + 2;
+    /** The cardinality limit of an instrument, which invalid requests can reach. */
+    private static final int REQUESTS = 128;
+
+    /** Headroom for the series that the SDK adds when exports fail. */
+    private static final int OF_FAILURES = 20;
+
+    @Test
+    void theFullSetStaysWithinItsSeriesLimit() throws Exception {
+        countSeries(false);
+    }
+
+    /** A campaign test because the SDK retries an export for seconds before it counts a failure. */
+    @Test
+    @Tag("campaign")
+    void theFullSetStaysWithinItsSeriesLimitAfterExportFailures() throws Exception {
+        countSeries(true);
+    }
+
+    private static void countSeries(boolean failing) throws Exception {
+        InMemoryMetricReader reader = InMemoryMetricReader.create();
+        try (OtlpReceiver receiver = new OtlpReceiver()) {
+            ExportSettings settings = new ExportSettings(receiver.endpoint(), Map.of(), Duration.ofMinutes(1));
+            AgentResource agent = new AgentResource(7, "cup", "kitchen", "1");
+            try (Pipeline pipeline = Pipeline.of(settings, agent, List.of(reader), MetricSet.ALL, ExportListener.NONE);
+                    RuntimeTelemetry _ = RuntimeTelemetry.create(pipeline.openTelemetry())) {
+                System.gc();
+                exercise(pipeline);
+                if (failing) {
+                    receiver.setMode(Mode.REJECT);
+                    exercise(pipeline);
+                    receiver.stop();
+                    exercise(pipeline);
+                }
+                Collection<MetricData> all = reader.collectAllMetrics();
+                int others = all.stream()
+                        .mapToInt(metric -> metric.getData().getPoints().size())
+                        .sum();
+                int worstCase = Telemetry.seriesMax()
+                        + FeatureRecorder.SERIES
+                        + REQUESTS
+                        + others
+                        + (failing ? 0 : OF_FAILURES);
+                assertTrue(worstCase <= SERIES_MAX, worstCase + ", of which JVM and SDK " + others + ": " + names(all));
+                assertEquals(
+                        Set.of("jvm", "otel"),
+                        Set.copyOf(names(all).stream()
+                                .map(name -> name.substring(0, name.indexOf('.')))
+                                .toList()),
+                        "what is added to the agent's own");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Topology.class)
+    void theBasicSetIsSmallAndCompleteFromTheStart(Topology topology) throws Exception {
+        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        URI shown = URI.create("http://" + address + "/metrics");
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                ObservedSwarm swarm = new ObservedSwarm(topology)) {
+            Sidecar agent = swarm.join(new TelemetryConfig(
+                    receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", MetricSet.BASIC, 1, 1, 1_000, 8));
+            swarm.join(ObservedSwarm.exportingTo(receiver, 1));
+            receiver.await("membership converges", swarm::complete);
+            Set<String> before = ObservedSwarm.series(shown);
+            for (String method : List.of("GET", "PUT", "GET", "DELETE", "GET")) {
+                ObservedSwarm.send(
+                        ObservedSwarm.request(agent, "/v1/entries/cup").method(method, BodyPublishers.ofString("tea")));
+            }
+            receiver.await("what the SDK counts", () -> receiver.hasMetric("otel.sdk.processor.span.processed"));
+
+            Set<String> after = ObservedSwarm.series(shown);
+            int worstCase = after.size() + OCCASIONAL;
+            assertTrue(worstCase <= BASIC, worstCase + " series in the worst case: " + String.join("\n", after));
+            Set<String> late = new TreeSet<>(after);
+            late.removeAll(before);
+            late.removeIf(
+                    series -> !series.startsWith("murmur_") || series.matches("murmur_(leader_term|member_dead).*"));
+            assertEquals(Set.of(), late);
+        }
+    }
+
+    private static void exercise(Pipeline pipeline) {
+        OpenTelemetry openTelemetry = pipeline.openTelemetry();
+        Tracer tracer = openTelemetry.getTracer("test");
+        for (int i = 0; i < 5_000; i++) { // overflows the queue
+            MurmurSpans.throttleInternal(tracer).startSpan().end();
+            openTelemetry.getLogsBridge().get("test").logRecordBuilder().emit();
+        }
+        pipeline.flush();
+    }
+
+    private static Set<String> names(Collection<MetricData> all) {
+        Set<String> names = new TreeSet<>();
+        all.forEach(metric -> names.add(metric.getName()));
+        return names;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.feature.telemetry;
+
+import org.jspecify.annotations.NullMarked;

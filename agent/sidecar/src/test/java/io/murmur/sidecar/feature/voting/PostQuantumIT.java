@@ -1,0 +1,125 @@
+package io.murmur.sidecar.feature.voting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignaturesDocument;
+import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignerDocument;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Topology;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The steps of the guide to post-quantum certificates, at real agents. */
+@Timeout(180)
+class PostQuantumIT {
+
+    private static final int VOTERS = 4;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource({"FLAT, 5", "TREE, 9"})
+    void anAgentWithoutAVoteSavesACertificateThatAThirdPartyVerifies(Topology topology, int agents) throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, agents, topology)) {
+            swarm.found(VOTERS);
+            String id = swarm.ask(0, "roll out v2");
+            for (int voter = 0; voter < 3; voter++) {
+                int agent = voter;
+                Eventually.until(
+                        () -> swarm.command(agent, "vote", id, "accept").code() == 0);
+            }
+            swarm.result(id);
+            String file = folder.resolve("v2.certificate").toString();
+            String[] save = {"decisions", id, "--out=" + file, "--post-quantum"};
+            Eventually.until(() -> swarm.command(agents - 1, save).err().contains("murmur ca attest"));
+
+            String[] watch = {"decisions", id, "--post-quantum", "--watch"};
+            Eventually.until(() -> swarm.command(agents - 1, watch).err().contains("murmur ca attest"));
+            assertEquals(400, swarm.post(0, "/v1/post-quantum/attestation", "no attestation"));
+            String attestation = attest(swarm);
+            Eventually.until(() ->
+                    swarm.command(0, "attestation", "publish", attestation).code() == 0);
+            Eventually.until(() -> swarm.command(agents - 1, watch).out().contains(", a quorum; signed: "));
+            Eventually.until(() -> swarm.command(agents - 1, save).code() == 0);
+            String verdict = VotingSwarm.succeed(
+                    "verify", file, "--authority=" + folder.resolve("authority-pq.pub"), "--post-quantum");
+            assertTrue(verdict.contains("security  post-quantum"), verdict);
+
+            assertTrue(
+                    verdict.lines()
+                                    .filter(line -> line.matches("- .*ML-DSA-87"))
+                                    .count()
+                            >= 3,
+                    verdict);
+
+            if (topology == Topology.FLAT) {
+                swarm.kill(2);
+                swarm.kill(3);
+                String path = "/v1/decisions/" + id + "/post-quantum-certificate?within=100ms";
+                Eventually.until(() ->
+                        swarm.get(0, path).matches(".*needs 3; missing: (agent-[23] \\(no response\\)(, )?){2}.*"));
+                watchUntilTheVotersReturn(swarm, id);
+                Eventually.until(() -> swarm.command(2, save).code() == 0);
+            }
+        }
+    }
+
+    private static void watchUntilTheVotersReturn(VotingSwarm swarm, String id) throws Exception {
+        try (Events events = swarm.api(0).events("/v1/decisions/" + id + "/countersignatures/watch", null)) {
+            CountersignaturesDocument pending =
+                    await(events, state -> state.signed().size() == 2);
+            assertFalse(pending.hasQuorum());
+            assertEquals(
+                    List.of("no response", "no response"),
+                    pending.missing().stream().map(CountersignerDocument::cause).toList());
+            swarm.start();
+            CountersignaturesDocument complete = await(events, CountersignaturesDocument::hasQuorum);
+            assertEquals(List.of(3L, 3L), List.of(complete.weight(), complete.quorum()));
+            assertEquals(
+                    List.of(3, 1),
+                    List.of(complete.signed().size(), complete.missing().size()));
+            assertTrue(ids(complete.signed()).containsAll(ids(pending.signed())), complete::toString);
+            assertTrue(ids(pending.missing()).containsAll(ids(complete.missing())), complete::toString);
+        }
+    }
+
+    private static List<String> ids(List<CountersignerDocument> voters) {
+        return voters.stream().map(CountersignerDocument::id).toList();
+    }
+
+    private static CountersignaturesDocument await(Events events, Predicate<CountersignaturesDocument> awaited)
+            throws IOException {
+        while (true) {
+            CountersignaturesDocument state = Json.read(events.next().data(), CountersignaturesDocument.class);
+            if (awaited.test(state)) {
+                return state;
+            }
+        }
+    }
+
+    private String attest(VotingSwarm swarm) {
+        List<String> words = new ArrayList<>(List.of(
+                "ca",
+                "attest",
+                "--key=" + folder.resolve("authority.key"),
+                folder.resolve("founding.epoch").toString()));
+        for (int voter = 0; voter < VOTERS; voter++) {
+            words.add(folder.resolve(voter + ".pqkey").toString());
+            swarm.succeedAt(voter, "attestation", "key", "--out=" + words.getLast());
+        }
+        VotingSwarm.succeed(words.toArray(String[]::new));
+        return folder.resolve("founding.attestation").toString();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.feature.watch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.murmur.sidecar.host.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Family;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DeferredWorkTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private long nowNanos;
+    private CompletableFuture<?> preparation = CompletableFuture.completedFuture(null);
+    private final List<Integer> windows = new ArrayList<>();
+    private final DeferredWork work = new DeferredWork(() -> nowNanos, datagrams -> {
+        windows.add(datagrams.size());
+        return preparation;
+    });
+
+    private boolean bypasses(Message message) {
+        byte[] bytes = new byte[1_200];
+        DatagramWriter writer = new DatagramWriter();
+        writer.lend(bytes, 0, bytes.length);
+        assertTrue(writer.header(1, 2, 3, 4, Hash.ZERO).write(message));
+        return work.isBypassedBy(bytes, 0, writer.length());
+    }
+
+    private static Message extension(int family) {
+        return new Message.Extension(Bytes.of(new byte[] {(byte) family, 0}));
+    }
+
+    /** Leaves one slow input in the queue. */
+    private void fallBehind() {
+        work.add(() -> nowNanos += SECOND);
+        work.add(() -> nowNanos += SECOND);
+        assertTrue(work.runSlice());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Family.ELECTION, Family.TREE})
+    void electionsAndReportsDoNotWaitForABacklog(int family) {
+        assertFalse(bypasses(extension(family)));
+
+        fallBehind();
+        assertTrue(bypasses(extension(family)));
+
+        assertFalse(work.runSlice());
+        assertFalse(bypasses(extension(family)));
+    }
+
+    @Test
+    void digestsAndOtherFamiliesWait() {
+        fallBehind();
+
+        assertFalse(bypasses(new Message.Digest(1)));
+        assertFalse(bypasses(extension(Family.SPREAD)));
+    }
+
+    @Test
+    void workWaitsForItsPreparationAndKeepsItsOrder() {
+        List<Integer> handled = new ArrayList<>();
+        preparation = new CompletableFuture<>();
+        IntStream.range(0, 100).forEach(i -> work.add(new byte[1], () -> handled.add(i)));
+        work.add(() -> handled.add(100));
+
+        assertFalse(work.runSlice(), "the event loop does not spin");
+        assertEquals(List.of(), handled);
+        assertTrue(bypasses(extension(Family.ELECTION)));
+
+        preparation.completeExceptionally(new IllegalStateException("the work does not depend on the result"));
+        assertFalse(work.runSlice());
+        assertEquals(IntStream.rangeClosed(0, 100).boxed().toList(), handled);
+        assertEquals(List.of(64, 36), windows);
+    }
+
+    @Test
+    void aProbeNeverWaits() {
+        assertTrue(bypasses(new Message.Ack(1)));
+        fallBehind();
+        assertTrue(bypasses(new Message.Ack(1)));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.host.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.host.publish;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,330 @@
+package io.murmur.sidecar.host.store;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
+import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.host.store.StoreException.Reason;
+import io.murmur.sidecar.os.health.Troubles;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.h2.mvstore.MVStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskStoreTest {
+    private static final long CONTENTS_MAX = 1 << 20;
+
+    private final Hasher hasher = new Hasher();
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void restoresIdentityAndState() throws StoreException {
+        State state = SavedStates.EMPTY.apply(List.of(SavedStates.entry(5, "a", "1"), SavedStates.entry(6, "b", "2")));
+        State later = state.apply(List.of(SavedStates.entry(9, "b", "3"))).collect(4);
+        Bytes content = Bytes.of(new byte[100]);
+        long id;
+        try (DiskStore store = open()) {
+            id = store.owner().id();
+            store.saveIncarnation(7);
+            store.saveIncarnation(6); // concurrent callers may arrive out of order
+            store.contents().put(hasher.value(content.toArray(), 0, content.length()), content);
+            save(store, state, 6);
+            store.track(() -> SavedStates.of(later, 9));
+        }
+        try (DiskStore store = open()) {
+            RestoredState found = store.restored();
+            assertEquals(id, store.owner().id());
+            assertEquals(7, found.incarnation());
+            assertEquals(9, found.lastVersion());
+            assertEquals(4, found.watermark());
+            assertEquals(later, SavedStates.EMPTY.apply(found.entries()).collect(4));
+            assertEquals(1, store.contents().hashes().size());
+        }
+    }
+
+    @Test
+    void keepsOneCopyOfEachKeyEvenIfTwoEntriesHaveOneVersion() throws StoreException {
+        Entry first = SavedStates.entry(5, "a", "1");
+        Entry rival = SavedStates.entry(5, "a", "2");
+        Entry newer = SavedStates.entry(9, "b", "2");
+        try (DiskStore store = open()) {
+            save(store, SavedStates.EMPTY.apply(List.of(first, SavedStates.entry(6, "b", "1"))), 6);
+            save(store, SavedStates.EMPTY.apply(List.of(rival, newer)), 9);
+        }
+        try (DiskStore store = open()) {
+            assertEquals(List.of(rival, newer), store.restored().entries());
+        }
+    }
+
+    @Test
+    void movesEntriesThatAnEarlierReleaseStoredByTheirKeyHash() throws StoreException {
+        Entry entry = SavedStates.entry(5, "a", "1");
+        open().close();
+        try (MVStore file = MVStore.open(directory.resolve("agent.mv").toString())) {
+            byte[] key = new byte[Hash.BYTES];
+            byte[] bytes = new byte[entry.encodedLength()];
+            entry.key().write(key, 0);
+            entry.encode(bytes, 0);
+            file.openMap("entries").put(key, bytes);
+        }
+        for (int start = 0; start < 2; start++) {
+            try (DiskStore store = open()) {
+                assertEquals(List.of(entry), store.restored().entries());
+                save(store, SavedStates.EMPTY.apply(List.of(entry)), 5);
+            }
+        }
+    }
+
+    @Test
+    void removesCollectedTombstones() throws StoreException {
+        Entry tombstone = Entry.tombstone(new Origin(5, 1, Scope.SWARM), SavedStates.bytes("a"), hasher);
+        State dead = SavedStates.EMPTY.apply(List.of(tombstone));
+        try (DiskStore store = open()) {
+            save(store, dead, 5);
+            save(store, dead.collect(5), 5);
+        }
+        try (DiskStore store = open()) {
+            assertEquals(List.of(), store.restored().entries());
+        }
+    }
+
+    @Test
+    void aDeletedValueLeavesTheFileInTimeAndTheRestStays() throws StoreException, IOException {
+        String secret = "the-deleted-secret";
+        State before = SavedStates.state(100, 1).apply(List.of(SavedStates.entry(2, "a", secret)));
+        State after =
+                before.apply(List.of(Entry.tombstone(new Origin(3, 1, Scope.SWARM), SavedStates.bytes("a"), hasher)));
+        long id;
+        try (DiskStore store = open()) {
+            id = store.owner().id();
+            store.saveIncarnation(7);
+            save(store, before, 2);
+            save(store, after, 3);
+        }
+        assertTrue(Files.readString(file(), ISO_8859_1).contains(secret));
+        Files.copy(file(), directory.resolve("agent.mv.damaged"));
+
+        DiskStore store = DiskStore.open(directory, CONTENTS_MAX, Duration.ZERO, new Troubles());
+        save(store, after, 3);
+        store.saved().join();
+        store.abandon();
+
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                assertFalse(Files.readString(file, ISO_8859_1).contains(secret), file::toString);
+            }
+        }
+        try (DiskStore again = open()) {
+            assertEquals(id, again.owner().id());
+            assertEquals(7, again.restored().incarnation());
+            assertEquals(after, SavedStates.EMPTY.apply(again.restored().entries()));
+        }
+    }
+
+    @Test
+    void reportsEveryChangeThatTheAgentsViewDoesNotShow() throws StoreException {
+        try (DiskStore store = open()) {
+            List<Runnable> changes = List.of(
+                    () -> store.saveIncarnation(3),
+                    () -> store.elections().group(5),
+                    () -> store.elections().swarmTerm(new SwarmTerm(5, 1)),
+                    () -> store.elections().load(5, Configuration.NONE),
+                    () -> store.decisions().persistAsync(Map.of("name", Bytes.of(new byte[1]))),
+                    () -> store.contents().put(Hash.ZERO, Bytes.of(new byte[1])),
+                    () -> store.contents().sweep(List::of));
+            AtomicBoolean reported = new AtomicBoolean();
+            store.onChange(() -> reported.set(true));
+            for (int i = 0; i < changes.size(); i++) {
+                changes.get(i).run();
+                assertTrue(reported.getAndSet(false), "change " + i);
+            }
+        }
+    }
+
+    @Test
+    void savedStateSurvivesACrash() throws StoreException {
+        State state = SavedStates.state(100, 1);
+        DiskStore crashed = open();
+        save(crashed, state, 1);
+        crashed.track(() -> SavedStates.of(SavedStates.state(200, 1), 1));
+        crashed.abandon();
+        try (DiskStore store = open()) {
+            assertEquals(state, SavedStates.EMPTY.apply(store.restored().entries()));
+        }
+    }
+
+    @Test
+    void distinguishesALockedDirectoryFromADamagedOne() throws StoreException, IOException {
+        try (DiskStore store = open()) {
+            assertEquals(
+                    Reason.IN_USE,
+                    assertThrows(StoreException.class, this::open).reason());
+            assertEquals(-1, store.restored().incarnation());
+        }
+        Files.writeString(file(), "this is not a store ".repeat(1_000));
+        assertRejectedAsDamaged();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aRefusedAttemptInTheSameProcessLeavesTheFileLocked() throws StoreException, IOException {
+        try (DiskStore _ = open()) {
+            assumeTrue(isLocked(), "this system does not list its file locks");
+            assertThrows(StoreException.class, this::open);
+            assertTrue(isLocked());
+        }
+    }
+
+    private boolean isLocked() throws IOException {
+        Path locks = Path.of("/proc/locks");
+        String own = " " + ProcessHandle.current().pid() + " \\w+:\\w+:" + Files.getAttribute(file(), "unix:ino") + " ";
+        return Files.exists(locks)
+                && Pattern.compile(own).matcher(Files.readString(locks)).find();
+    }
+
+    @Test
+    void rejectsAnEmptyFile() throws StoreException, IOException {
+        open().close();
+        Files.write(file(), new byte[0]);
+        assertRejectedAsDamaged();
+        Files.delete(file());
+        open().close();
+    }
+
+    @Test
+    void rejectsAFileTruncatedAfterACleanShutdown() throws StoreException, IOException {
+        long id = fill(true);
+        long size = Files.size(file());
+        byte[] copy = Files.readAllBytes(file());
+        for (long length : new long[] {20_000, size / 2, size - 4_096}) {
+            Files.write(file(), copy);
+            truncate(length);
+            assertRejectedAsDamaged();
+            Files.deleteIfExists(directory.resolve("agent.version"));
+            assertRejectedAsDamaged();
+        }
+        Files.write(file(), copy);
+        try (DiskStore store = open()) {
+            assertEquals(id, store.owner().id());
+        }
+    }
+
+    @Test
+    void rejectsAFileTruncatedAfterACrash() throws StoreException, IOException {
+        fill(false);
+        truncate(20_000);
+        assertRejectedAsDamaged();
+    }
+
+    private long fill(boolean closeCleanly) throws StoreException {
+        DiskStore store = open();
+        for (int version = 1; version <= 20; version++) {
+            save(store, SavedStates.state(500, version), version);
+        }
+        if (closeCleanly) {
+            store.close();
+        } else {
+            store.abandon();
+        }
+        return store.owner().id();
+    }
+
+    private void truncate(long length) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
+            file.setLength(length);
+        }
+    }
+
+    private void assertRejectedAsDamaged() {
+        StoreException rejected = assertThrows(StoreException.class, this::open);
+        assertEquals(Reason.CORRUPT, rejected.reason());
+        assertTrue(String.valueOf(rejected.getMessage()).contains("move agent.mv away"), rejected.getMessage());
+    }
+
+    @Test
+    void reportsADirectoryThatCannotBeCreated() throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), "x");
+        StoreException rejected = assertThrows(
+                StoreException.class,
+                () -> DiskStore.open(file.resolve("below"), CONTENTS_MAX, Duration.ofDays(1), new Troubles()));
+        assertEquals(Reason.INACCESSIBLE, rejected.reason());
+    }
+
+    @Test
+    void theFileStaysCompactUnderRepeatedWrites() throws StoreException, IOException {
+        State state = SavedStates.state(5_000, 1);
+        try (DiskStore store = open()) {
+            save(store, state, 1);
+            long least = Files.size(file());
+            for (int version = 2; version < 200; version++) {
+                state = state.apply(List.of(SavedStates.entry(version, "key-" + version * 25, "x".repeat(100))));
+                save(store, state, version);
+            }
+            assertFalse(Files.size(file()) > 8 * least, Files.size(file()) + " bytes, at first " + least);
+        }
+    }
+
+    private Path file() {
+        return directory.resolve("agent.mv");
+    }
+
+    @Test
+    void anAgentThatIsLeavingATreeRemembersPeersThatLeaveWithIt() throws StoreException {
+        Member peer = new Member(5, new Address(0, 0xFFFF_7F00_0001L, 7_946), 0, Status.ALIVE, "ben");
+        assertEquals(List.of(peer.address()), savePeers(peer, false));
+        assertEquals(List.of(peer.address()), savePeers(peer.with(Status.LEFT), true));
+        assertEquals(List.of(), savePeers(peer.with(Status.LEFT), false));
+    }
+
+    /** Saves a roster, and returns the peers that the next run finds. */
+    private List<Address> savePeers(Member peer, boolean keepsPeers) throws StoreException {
+        try (DiskStore store = open()) {
+            Roster roster = Roster.of(List.of(peer));
+            store.track(() -> new SavedState(
+                    SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), keepsPeers, List.of(), 0, History.NONE));
+            store.saved().join();
+        }
+        try (DiskStore store = open()) {
+            return store.restored().peers();
+        }
+    }
+
+    private static void save(DiskStore store, State state, long lastVersion) {
+        store.track(() -> SavedStates.of(state, lastVersion));
+        store.saved().join();
+    }
+
+    private DiskStore open() throws StoreException {
+        return DiskStore.open(directory, CONTENTS_MAX, Duration.ofDays(1), new Troubles());
+    }
+}

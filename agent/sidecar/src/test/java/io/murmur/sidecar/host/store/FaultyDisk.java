@@ -1,0 +1,110 @@
+package io.murmur.sidecar.host.store;
+
+import io.murmur.sidecar.os.health.Troubles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.h2.store.fs.FileBaseDefault;
+import org.h2.store.fs.FilePath;
+import org.h2.store.fs.FilePathWrapper;
+
+/** An H2 file system that behaves normally until a test injects a write fault. */
+public final class FaultyDisk extends FilePathWrapper {
+    private static final String SCHEME = "faulty";
+
+    private static volatile Fault fault = Fault.NONE;
+
+    /** H2 creates one instance per path. */
+    public FaultyDisk() {}
+
+    /** Runs before every write and sync. */
+    public interface Fault {
+        Fault NONE = (file, bytes, position) -> {};
+
+        /** The disk is full. */
+        Fault FULL = (file, bytes, position) -> {
+            throw new IOException("No space left on device");
+        };
+
+        /** Only half of the bytes are written. */
+        Fault TORN = (file, bytes, position) -> {
+            file.write(bytes.slice(bytes.position(), bytes.remaining() / 2), position);
+            throw new IOException("Input/output error");
+        };
+
+        void apply(FileChannel file, ByteBuffer bytes, long position) throws IOException;
+    }
+
+    /** Opens a store on this file system. */
+    public static DiskStore store(Path directory, Troubles troubles) throws StoreException {
+        return DiskStore.open(folder(directory), 1 << 20, Duration.ofDays(1), troubles);
+    }
+
+    private static DataDirectory folder(Path directory) {
+        FilePath.register(new FaultyDisk());
+        fault = Fault.NONE;
+        return new DataDirectory(directory, SCHEME + ":");
+    }
+
+    public static void inject(Fault next) {
+        fault = next;
+    }
+
+    @Override
+    public String getScheme() {
+        return SCHEME;
+    }
+
+    @Override
+    public FileChannel open(String mode) throws IOException {
+        return new Channel(getBase().open(mode));
+    }
+
+    private static final class Channel extends FileBaseDefault {
+        private final FileChannel base;
+
+        Channel(FileChannel base) {
+            this.base = base;
+        }
+
+        @Override
+        public synchronized int read(ByteBuffer target, long position) throws IOException {
+            return base.read(target, position);
+        }
+
+        @Override
+        public synchronized int write(ByteBuffer source, long position) throws IOException {
+            fault.apply(base, source, position);
+            return base.write(source, position);
+        }
+
+        @Override
+        public long size() throws IOException {
+            return base.size();
+        }
+
+        @Override
+        public void force(boolean metadata) throws IOException {
+            fault.apply(base, ByteBuffer.allocate(0), 0);
+            base.force(metadata);
+        }
+
+        @Override
+        protected void implTruncate(long size) throws IOException {
+            base.truncate(size);
+        }
+
+        @Override
+        public FileLock tryLock(long position, long size, boolean shared) throws IOException {
+            return base.tryLock(position, size, shared);
+        }
+
+        @Override
+        protected void implCloseChannel() throws IOException {
+            base.close();
+        }
+    }
+}

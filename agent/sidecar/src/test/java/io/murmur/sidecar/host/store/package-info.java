@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.host.store;
+
+import org.jspecify.annotations.NullMarked;

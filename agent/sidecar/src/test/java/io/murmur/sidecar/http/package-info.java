@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.kv;
-
-import org.jspecify.annotations.NullMarked;

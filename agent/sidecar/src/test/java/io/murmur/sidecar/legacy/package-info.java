@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.legacy;
-
-import org.jspecify.annotations.NullMarked;

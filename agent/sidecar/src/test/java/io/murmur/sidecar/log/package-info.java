@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.merging;
-
-import org.jspecify.annotations.NullMarked;

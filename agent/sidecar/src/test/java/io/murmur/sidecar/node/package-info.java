@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.node;
-
-import org.jspecify.annotations.NullMarked;

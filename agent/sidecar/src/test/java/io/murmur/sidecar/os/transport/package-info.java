@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.os.transport;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.publish;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.roll;
-
-import org.jspecify.annotations.NullMarked;

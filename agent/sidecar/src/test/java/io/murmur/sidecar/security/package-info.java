@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.security;
-
-import org.jspecify.annotations.NullMarked;

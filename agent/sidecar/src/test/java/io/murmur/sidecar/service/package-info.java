@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.service;
-
-import org.jspecify.annotations.NullMarked;

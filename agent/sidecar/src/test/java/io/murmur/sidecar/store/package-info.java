@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.swarm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.telemetry;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.transport;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.trust.authority;
+
+import org.jspecify.annotations.NullMarked;

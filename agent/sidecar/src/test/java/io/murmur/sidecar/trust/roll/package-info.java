@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.trust.roll;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.murmur.sidecar.trust.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every release decrypts the datagrams of earlier releases. */
+class ReleasedEnvelopesTest {
+    private static final byte[] KEY =
+            HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
+
+    @ParameterizedTest(name = "version {0}")
+    @CsvSource({
+        "1, -1, 01ecd314c1b120454e523cd3fa000000008cb3e23aba247b925e3934f2babe6a68ad176704256101fad427060fe70a2d1c48ea"
+                + "1c772026fdf29f2f",
+        "2, 1797552000000, 02ecd314c1ca09d21676c534826536968a32e3b808000000009ea3fef5b73147516735121b5b5e3baa616b1c61"
+                + "7fea06e23a42071f0e57bc706a898c1a56c0e3f42fa94f2982af67d43435"
+    })
+    void opensADatagramOfAReleasedAgent(int version, long sentMillis, String sealed) {
+        Keyring keyring = Keyring.of("fixture", List.of(Base64.getEncoder().encodeToString(KEY)));
+        Envelope receiver = new Envelope(
+                keyring, new Envelope.Settings(1, 1_200, 16), new SecureRandom(), () -> 1_797_552_000_000L);
+        byte[] bytes = HexFormat.of().parseHex(sealed);
+        assertEquals(OpenResult.OPENED, receiver.open(bytes, 0, bytes.length));
+        assertEquals(version, receiver.version());
+        assertEquals(sentMillis, receiver.sentMillis());
+        String opened =
+                new String(receiver.plain(), Envelope.STAMP_BYTES, receiver.length(), StandardCharsets.US_ASCII);
+        assertEquals("a datagram of this release", opened);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.voting;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.watch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.murmur.voting.epoch;
+
+import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent's signed statement that it supports {@link WeightRule#FACTORS}.
+ *
+ * @param key the agent's public key
+ * @param millis when it was signed, in milliseconds since 1970. The agent may be downgraded later
+ */
+public record Support(Bytes key, long millis, Bytes signature) {
+    private static final int FORMAT = 1;
+
+    public static Support of(VoteSigner agent, long millis, Hasher hasher) {
+        Support unsigned = new Support(agent.publicKey(), millis, Bytes.NONE);
+        return new Support(agent.publicKey(), millis, agent.sign(unsigned.subject(hasher)));
+    }
+
+    public boolean isAuthentic(SignatureCheck signatures, Hasher hasher) {
+        return signatures.verify(key, subject(hasher), signature);
+    }
+
+    private Hash subject(Hasher hasher) {
+        byte[] bytes = unsigned().toArray();
+        return hasher.hash(Domain.SUPPORT, bytes, 0, bytes.length);
+    }
+
+    private RecordWriter unsigned() {
+        return new RecordWriter()
+                .u8(FORMAT)
+                .u8(WeightRule.FACTORS.number())
+                .bytes(key)
+                .u64(millis);
+    }
+
+    /** Encodes statements: their number, then each one. */
+    public static Bytes encode(List<Support> statements) {
+        RecordWriter to = new RecordWriter().u16(statements.size());
+        statements.forEach(each -> to.bytes(each.unsigned().toBytes()).bytes(each.signature));
+        return to.toBytes();
+    }
+
+    /** Decodes statements; null if the bytes are malformed. Does not verify the signatures. */
+    public static @Nullable List<Support> read(Bytes bytes) {
+        RecordReader from = new RecordReader(bytes);
+        List<Support> statements = from.list(from.u16(), each -> {
+            each.check(each.u8() == FORMAT && each.u8() == WeightRule.FACTORS.number());
+            return new Support(each.bytes(EpochVoter.KEY_BYTES), each.u64(), each.bytes(SIGNATURE_BYTES));
+        });
+        return from.isComplete() ? statements : null;
+    }
+}

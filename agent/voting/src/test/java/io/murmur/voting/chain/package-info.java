@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.voting.chain;
+
+import org.jspecify.annotations.NullMarked;

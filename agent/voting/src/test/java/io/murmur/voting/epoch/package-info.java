@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.voting.epoch;
+
+import org.jspecify.annotations.NullMarked;

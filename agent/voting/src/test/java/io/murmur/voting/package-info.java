@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.voting;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.voting.proof;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The switch of a running flat swarm to a tree. While flat agents remain, each agent of the tree is also a member of
- * the flat swarm ({@link io.murmur.hierarchical.bridge.FlatMembership}), and exchanges swarm-scoped entries with it over
- * long links ({@link io.murmur.hierarchical.bridge.FlatBridge}).
- */
-@NullMarked
-package io.murmur.hierarchical.bridge;
-
-import org.jspecify.annotations.NullMarked;

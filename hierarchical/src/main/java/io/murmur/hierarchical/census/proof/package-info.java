@@ -1,7 +1,0 @@
-/**
- * The roll, question and certificate of a census, with their encodings. Verifying a certificate needs nothing else.
- */
-@NullMarked
-package io.murmur.hierarchical.census.proof;
-
-import org.jspecify.annotations.NullMarked;

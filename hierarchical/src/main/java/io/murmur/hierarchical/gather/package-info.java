@@ -1,9 +1,0 @@
-/**
- * Gathers: one request down the tree, with the answers merged on the way up. {@link io.murmur.hierarchical.gather.Gather}
- * is the entry point. Each agent on the way runs a {@code Task} for its {@code Share} of the swarm, and delegates the
- * parts of it in {@code Call}s. Every result comes with its {@link io.murmur.hierarchical.gather.Coverage}.
- */
-@NullMarked
-package io.murmur.hierarchical.gather;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The questions that a gather can ask. Each {@link io.murmur.hierarchical.gather.query.GatherQuery} is a pure function
- * from one group to a partial answer, and a merge of two answers. A flat swarm applies the same function to its roster.
- */
-@NullMarked
-package io.murmur.hierarchical.gather.query;
-
-import org.jspecify.annotations.NullMarked;

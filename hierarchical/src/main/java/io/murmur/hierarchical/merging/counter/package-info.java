@@ -1,5 +1,0 @@
-/** Counters: each writer keeps a share for each period, and old shares are folded into a base. */
-@NullMarked
-package io.murmur.hierarchical.merging.counter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The parts of values that merge: their keys, and an index of them. Each part is an ordinary entry, and readers merge. */
-@NullMarked
-package io.murmur.hierarchical.merging.part;
-
-import org.jspecify.annotations.NullMarked;

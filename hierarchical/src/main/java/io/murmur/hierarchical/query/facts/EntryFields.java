@@ -1,0 +1,69 @@
+package io.murmur.hierarchical.query.facts;
+
+import io.murmur.protocol.wire.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a service or tags entry: a JSON object of scalar fields and tags. Unknown structures are skipped, so
+ * later releases can add them.
+ */
+public record EntryFields(Map<String, String> values, Map<String, String> tags) {
+    static final String TAGS = "tags";
+
+    public EntryFields {
+        values = sorted(values);
+        tags = sorted(tags);
+    }
+
+    private static Map<String, String> sorted(Map<String, String> fields) {
+        return fields.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+    }
+
+    /** Encodes the fields in the order of their names. */
+    public Bytes encode() {
+        StringJoiner json = object(values);
+        if (!tags.isEmpty()) {
+            json.add(quote(TAGS) + ":" + object(tags));
+        }
+        return Bytes.of(json.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static StringJoiner object(Map<String, String> fields) {
+        StringJoiner json = new StringJoiner(",", "{", "}");
+        fields.forEach((name, value) -> json.add(quote(name) + ":" + quote(value)));
+        return json;
+    }
+
+    private static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next < ' ') {
+                quoted.append("\\u").append(HexFormat.of().toHexDigits(next));
+            } else {
+                quoted.append(next == '"' || next == '\\' ? "\\" : "").append(next);
+            }
+        }
+        return quoted.append('"').toString();
+    }
+
+    /** Decodes a value, or returns null if it is malformed. Other agents' entries are untrusted input. */
+    public static @Nullable EntryFields read(byte[] bytes) {
+        try {
+            return new FieldParser(new String(bytes, StandardCharsets.UTF_8)).fields();
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Returns a field, or the empty string if it is absent. */
+    public String value(String name) {
+        return values.getOrDefault(name, "");
+    }
+}

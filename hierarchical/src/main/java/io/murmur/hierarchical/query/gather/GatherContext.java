@@ -1,0 +1,79 @@
+package io.murmur.hierarchical.query.gather;
+
+import io.murmur.hierarchical.query.facts.FactIndex;
+import io.murmur.hierarchical.query.gather.question.GroupState;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.report.DirectorySync;
+import io.murmur.hierarchical.tree.report.Summaries;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Message;
+
+/**
+ * The agent in which a gather runs.
+ *
+ * @param summaries the reports that the agent has received as a leader
+ */
+public record GatherContext(
+        AgentContext local,
+        HierarchySettings settings,
+        LocalGroups groups,
+        FactIndex facts,
+        Summaries summaries,
+        DirectorySync directories) {
+    /** A new group needs this many report intervals until its roster is complete and its sibling is listed. */
+    private static final int SETTLING_REPORTS = 2;
+
+    /** The first members leave a leaderless group after a third of the orphan timeout. */
+    private static final int ORPHAN_DIVISOR = 4;
+
+    /** Returns what the agent knows of its group. */
+    public GroupState group() {
+        return new GroupState(
+                local.group(),
+                local.roster(),
+                facts.current(local.state()),
+                local.state(),
+                groups.tree().chain());
+    }
+
+    /** Returns what the agent knows to be wrong with its list of the members, or groups, at a level. */
+    public Coverage gaps(int level) {
+        LocalGroup membership = groups.at(level);
+        boolean young = membership != null
+                && membership.isYoungerThan(
+                        SETTLING_REPORTS * settings.formation().reportNanos());
+        boolean changing;
+        if (level == 0) {
+            // The members of a group that stays leaderless move to others, and are in no roster on the way.
+            changing = membership == null
+                    || (young && (membership.replaced() != 0 || !isOriginal()))
+                    || membership.leaderlessNanos() > settings.formation().orphanNanos() / ORPHAN_DIVISOR;
+        } else if (membership != null && membership.leads()) {
+            changing =
+                    (young && membership.replaced() != 0) || summaries.of(level).missing() > 0;
+        } else {
+            changing = young || directories.isFetching();
+        }
+        return new Coverage(0, 0, groups.missing(level), 0, changing || summaries.awaitsSibling(level));
+    }
+
+    /** Returns whether the agent knew its whole group from the start. */
+    private boolean isOriginal() {
+        return groups.isPreformed() && local.self().incarnation() == 0;
+    }
+
+    /** Sends a message, unless the send limit is reached. */
+    boolean send(Address to, GatherMessage message) {
+        return local.limiter().hasBudget()
+                && local.send(to, new Message.Extension(GatherCodec.write(message)), Scope.SWARM);
+    }
+
+    /** Returns when the send limit is next renewed. */
+    long nextIntervalNanos() {
+        return local.nowNanos() + local.limiter().remainingNanos();
+    }
+}

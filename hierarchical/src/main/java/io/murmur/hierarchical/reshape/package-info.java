@@ -1,9 +1,0 @@
-/**
- * Splitting and merging groups and trees. {@link io.murmur.hierarchical.reshape.LeaderDuties} decides when to split a
- * large group or merge a small one. {@link io.murmur.hierarchical.reshape.ReshapeOrders} executes and forwards those
- * orders. {@link io.murmur.hierarchical.reshape.TreeMerge} unites trees that formed separately or were partitioned.
- */
-@NullMarked
-package io.murmur.hierarchical.reshape;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.murmur.hierarchical.summary;
-
-/** One agent's reading. */
-public record Sample(long agent, Reading reading) {}

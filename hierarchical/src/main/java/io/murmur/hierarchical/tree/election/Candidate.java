@@ -1,0 +1,86 @@
+package io.murmur.hierarchical.tree.election;
+
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.hierarchical.tree.wire.Slice;
+
+/**
+ * Starts a term, votes for itself and requests votes (Ongaro 2014, section 3.4). Reverts to follower if its own vote
+ * cannot be persisted.
+ */
+final class Candidate implements Role, Poll.Requester {
+    private final ElectionContext context;
+    private final long term;
+    private final long startedNanos;
+    private final Poll poll;
+
+    private Candidate(ElectionContext context, long term, Ids alive, Ids recentRelays) {
+        this.context = context;
+        this.term = term;
+        this.startedNanos = context.nowNanos;
+        this.poll = new Poll(context, alive, recentRelays, this);
+    }
+
+    /** Campaigns without a pre-vote, as the target of a leadership transfer does. */
+    Candidate(ElectionContext context, long term) {
+        this(context, term, Ids.NONE, Ids.NONE);
+    }
+
+    /** Campaigns after a successful pre-vote. */
+    Candidate(ElectionContext context, long term, Poll preVote) {
+        this(context, term, preVote.granted(), preVote.relays());
+    }
+
+    @Override
+    public ElectionContext context() {
+        return context;
+    }
+
+    @Override
+    public ElectionState state() {
+        return ElectionState.CANDIDATE;
+    }
+
+    @Override
+    public void enter() {
+        if (context.vote(term, context.id)) {
+            context.host.observe(new ElectionEvent.BecameCandidate(term));
+            poll.start();
+        } else {
+            context.failures++;
+            context.enter(new Follower(context));
+        }
+    }
+
+    /** A vote that is denied because of a lease may still be granted once the lease expires or is released. */
+    @Override
+    public ElectionMessage.Relayable request(Slice slice) {
+        return new ElectionMessage.Vote(
+                context.group, term, context.id, slice, context.configuration().stamp());
+    }
+
+    @Override
+    public void onQuorum() {
+        context.host.observe(new ElectionEvent.BecameLeader(term, context.nowNanos - startedNanos));
+        context.enter(new Leader(context, poll, context.nowNanos - startedNanos));
+    }
+
+    @Override
+    public ElectionRejection veto(ElectionMessage.PreVote against) {
+        return ElectionRejection.OUTRANKED;
+    }
+
+    @Override
+    public void onVoteResponse(long from, ElectionMessage.VoteResponse response) {
+        if (response.term() == term && context.configuration().contains(from)) {
+            poll.onResponse(from, response.granted(), response.ownTerm());
+        } else {
+            context.reject(from, response, ElectionRejection.UNASKED);
+        }
+    }
+
+    @Override
+    public void fire() {
+        poll.fire();
+    }
+}

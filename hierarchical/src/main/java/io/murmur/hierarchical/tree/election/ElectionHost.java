@@ -1,0 +1,105 @@
+package io.murmur.hierarchical.tree.election;
+
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.wire.Bytes;
+
+/**
+ * The network, timers and storage of an election. Called only from within a call on the election, on the same thread.
+ * Implementations must not re-enter the election.
+ */
+public interface ElectionHost {
+    /**
+     * Sends a message to a member. It may be lost, duplicated or reordered.
+     *
+     * @return false if the send limit is reached
+     */
+    boolean send(long to, ElectionMessage message);
+
+    /** Sends a message after its origin's signature, if possible in one datagram. */
+    default boolean send(long to, ElectionMessage message, ElectionMessage.Signature signature) {
+        return send(to, signature) && send(to, message);
+    }
+
+    /** Returns whether the sender of every message is authentic. The election then guards against lying members. */
+    default boolean provesSenders() {
+        return false;
+    }
+
+    /** Signs a statement in this member's name. Returns no bytes if the host has no key. */
+    default Bytes sign(byte[] statement) {
+        return Bytes.NONE;
+    }
+
+    default boolean isSigned(byte[] statement, long signer, Bytes signature) {
+        return false;
+    }
+
+    /**
+     * Returns whether elections can have reached a term by now.
+     *
+     * @param ofLeader whether a leader claims the term. Its limit is higher, so that it can exceed any member's term
+     */
+    default boolean isAttainable(long term, boolean ofLeader) {
+        return true;
+    }
+
+    /** Reports a message that honest members rarely or never send. */
+    default void refuse(long member, Refusal reason) {}
+
+    /**
+     * Fires {@code token} once, after {@code delayNanos} on this member's clock. Timers cannot be cancelled; the
+     * election ignores stale tokens.
+     *
+     * @param delayNanos at least 0
+     */
+    void schedule(long delayNanos, long token);
+
+    /**
+     * Persists the term and vote, replacing the previous ones.
+     *
+     * @param vote a member's id, or {@link HardState#NO_MEMBER}
+     * @return whether they are durable. If not, either the old or the new values may be stored; the election sends
+     *     nothing that depends on the new ones, and retries
+     */
+    boolean persist(long term, long vote);
+
+    /** Persists the configuration, replacing the previous one. Returns whether it is durable. */
+    boolean persist(Configuration configuration);
+
+    /** Returns a canonical instance equal to {@code value}, so that a host of many members stores it once. */
+    default <T> T intern(T value) {
+        return value;
+    }
+
+    /** Returns the timeout of a request to another member: the measured delay, but at least the floor. */
+    default long timeoutNanos(long floorNanos) {
+        return floorNanos;
+    }
+
+    /** Returns how long the current input has waited for this member. */
+    default long lagNanos() {
+        return 0;
+    }
+
+    /** Reports a member that seems to have failed: a follower that misses heartbeats, or a leader that sends none. */
+    default void unresponsive(long member) {}
+
+    /** Returns whether the leader may request long leases, which members of release 0.3 reject. */
+    default boolean extendsLeases() {
+        return true;
+    }
+
+    /** Returns whether a member is leaving or has left. It is not observed any more, but may lead until it has a successor. */
+    default boolean hasLeft(long member) {
+        return false;
+    }
+
+    /** Returns whether this member has yet to learn what a leader needs. Its equals are then better successors. */
+    default boolean isNewcomer() {
+        return false;
+    }
+
+    /** Emits an event to observers. */
+    void observe(ElectionEvent event);
+}

@@ -1,0 +1,138 @@
+package io.murmur.hierarchical.tree.election;
+
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows a leader until its lease expires, then campaigns after an election timeout. Raft randomises every timeout
+ * (Ongaro 2014, section 3.4). Here the deputies get the shortest timeouts, in order, so that failover is fast and
+ * uncontested. The other members get random timeouts after theirs.
+ */
+final class Follower implements Role {
+    private static final int DOUBLINGS_MAX = 16;
+    private final ElectionContext context;
+    private long campaignNanos;
+
+    Follower(ElectionContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public ElectionContext context() {
+        return context;
+    }
+
+    @Override
+    public ElectionState state() {
+        return ElectionState.FOLLOWER;
+    }
+
+    @Override
+    public void enter() {
+        long boundNanos = Math.max(context.followed.lease.untilNanos(), context.deferredUntilNanos);
+        campaignNanos = Math.max(context.nowNanos, boundNanos) + timeoutNanos() + backoffNanos();
+        ElectionGuard guard = context.guard();
+        if (guard != null) {
+            guard.expectHeartbeat();
+        }
+        resetTimer();
+    }
+
+    private void resetTimer() {
+        ElectionGuard guard = context.guard();
+        long requestNanos = guard == null ? Long.MAX_VALUE : guard.overdueNanos();
+        long nextNanos =
+                Math.min(Math.min(campaignNanos, requestNanos), context.voter().dueNanos());
+        context.postponeTimer(nextNanos - context.nowNanos);
+    }
+
+    /**
+     * Returns the election timeout, counted from lease expiry. Deputies go by rank. The others follow, earlier for a
+     * higher priority, with jitter.
+     */
+    private long timeoutNanos() {
+        ElectionSettings settings = context.settings;
+        if (context.campaignsAtOnce()) {
+            return 0;
+        }
+        int rank = context.followed.deputies.indexOf(context.id);
+        if (rank >= 0) {
+            return settings.stepNanos() + rank * context.stepNanos();
+        }
+        long spread = settings.spreadNanos();
+        long behind = spread * (ElectionMessage.PRIORITY_MAX - context.priority()) / ElectionMessage.PRIORITY_MAX;
+        long deputiesNanos = settings.stepNanos() + context.followed.deputies.size() * context.stepNanos();
+        return deputiesNanos + behind + (long) (context.random.nextDouble() * Math.max(spread, jitterNanos()));
+    }
+
+    /**
+     * Returns a random backoff that grows with each failed campaign. It desynchronises rivals and slows down a
+     * minority's retries.
+     */
+    private long backoffNanos() {
+        if (context.failures == 0 || context.campaignsAtOnce()) {
+            return 0;
+        }
+        long max = context.settings.stepNanos() << Math.min(context.failures, DOUBLINGS_MAX);
+        return (long)
+                (context.random.nextDouble() * Math.min(max, Math.max(context.settings.leaseNanos(), jitterNanos())));
+    }
+
+    /** Returns the jitter range in which about one member campaigns per step. */
+    private long jitterNanos() {
+        return context.configuration().members().size() * context.settings.stepNanos();
+    }
+
+    @Override
+    public @Nullable ElectionRejection veto(ElectionMessage.PreVote against) {
+        return null;
+    }
+
+    /** Responds, and wakes early if a denied request must be reconsidered before the election timeout. */
+    @Override
+    public void onPreVote(ElectionMessage.PreVote request) {
+        Role.super.onPreVote(request);
+        rescheduleIfDeferred();
+    }
+
+    @Override
+    public void onVote(ElectionMessage.Vote request) {
+        Role.super.onVote(request);
+        rescheduleIfDeferred();
+    }
+
+    private void rescheduleIfDeferred() {
+        if (context.role() == this && context.voter().dueNanos() < campaignNanos) {
+            resetTimer();
+        }
+    }
+
+    @Override
+    public void fire() {
+        ElectionGuard guard = context.guard();
+        if (guard != null) {
+            guard.requestIfOverdue();
+        }
+        ElectionMessage.VoteRequest due = context.voter().due();
+        if (due != null) {
+            resetTimer();
+            reconsider(due);
+        } else if (context.nowNanos < campaignNanos) {
+            resetTimer();
+        } else if (context.host.lagNanos() > context.settings.heartbeatNanos()) {
+            // a heartbeat may be waiting behind this timer, and members that stalled together must not campaign
+            // together
+            context.deferredUntilNanos = context.nowNanos + context.settings.heartbeatNanos();
+            enter();
+        } else if (context.mayCampaign()) {
+            context.enter(new PreCandidate(context));
+        }
+    }
+
+    private void reconsider(ElectionMessage.VoteRequest due) {
+        switch (due) {
+            case ElectionMessage.PreVote request -> onPreVote(request);
+            case ElectionMessage.Vote request -> onVote(request);
+        }
+    }
+}

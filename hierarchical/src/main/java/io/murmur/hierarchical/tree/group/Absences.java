@@ -1,0 +1,179 @@
+package io.murmur.hierarchical.tree.group;
+
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Directory;
+import io.murmur.hierarchical.tree.model.Loss;
+import io.murmur.hierarchical.tree.model.MissingGroup;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Address;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What an agent knows about the parts of the swarm that it cannot reach. Allocates nothing until a part is lost. */
+public final class Absences {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    /** A loss reaches the top's nodes within this many report intervals, plus one for each level in between. */
+    private static final int SPREAD_REPORTS = 3;
+
+    private final AgentContext local;
+    private final LocalGroups groups;
+    private final FormationSettings settings;
+    private @Nullable LostGroups losses;
+    private @Nullable LossResolver resolver;
+    private boolean flatAgents;
+
+    Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
+        this.local = local;
+        this.groups = groups;
+        this.settings = settings;
+    }
+
+    /** Returns whether the swarm has flat agents besides the tree. */
+    public boolean hasFlatAgents() {
+        return flatAgents;
+    }
+
+    public void hasFlatAgents(boolean any) {
+        flatAgents = any;
+    }
+
+    /** Returns the replica of the swarm's lost groups, creating it if necessary. */
+    public LostGroups losses() {
+        if (losses == null) {
+            losses = new LostGroups(local, groups, settings.forgetMillis());
+        }
+        return losses;
+    }
+
+    /** Returns the replica, or null if no group was ever lost. */
+    public @Nullable LostGroups lossesOrNull() {
+        return losses;
+    }
+
+    LossResolver resolver() {
+        if (resolver == null) {
+            resolver = new LossResolver(local, groups);
+        }
+        return resolver;
+    }
+
+    /** Returns the lost groups, with those that only a directory lists because its leader is of release 0.2. */
+    List<MissingGroup> lost() {
+        List<MissingGroup> known = losses == null ? List.of() : losses.lost();
+        Stream<MissingGroup> unlisted = groups.tree().directories().stream()
+                .flatMap(directory -> directory.absent().stream())
+                .filter(absent -> find(absent) == null);
+        return Stream.concat(known.stream(), unlisted).toList();
+    }
+
+    /** Returns the record that stands for a directory's absent group, or null if there is only an earlier one. */
+    private @Nullable Loss find(MissingGroup absent) {
+        Loss loss = losses == null ? null : losses.find(absent.group());
+        boolean outdated = loss != null && loss.state() == Loss.State.FOUND && loss.atMillis() < absent.sinceMillis();
+        return outdated ? null : loss;
+    }
+
+    /** The top counts all lost groups. A lower unit counts its own until the top must have learned of them. */
+    int missing(int level) {
+        int below = groups.tree().top() - level;
+        long sinceMillis = local.nowMillis() - (SPREAD_REPORTS + below) * settings.reportNanos() / NANOS_PER_MILLI;
+        Directory directory = groups.tree().directory(level);
+        int missing = below == 0 && losses != null ? losses.count() : 0;
+        for (MissingGroup absent : directory == null ? List.<MissingGroup>of() : directory.absent()) {
+            Loss loss = find(absent);
+            missing += loss == null || (below > 0 && loss.isLost() && loss.atMillis() >= sinceMillis) ? 1 : 0;
+        }
+        return missing == 0 && below == 0 && isReuniting() ? 1 : missing;
+    }
+
+    /** Returns whether a group that was lost may still be on its way into the tree. */
+    public boolean isReuniting() {
+        return losses != null && losses.wasFoundSince(local.nowNanos() - settings.transitNanos());
+    }
+
+    /** Records that a group or unit of this agent is split, merged or dropped, and so will never report again. */
+    public void dissolved(long group) {
+        resolver().dissolved(group);
+    }
+
+    /** Records that this agent is about to leave its group, which has no reachable leader. */
+    public void depart() {
+        LocalGroup own = groups.at(0);
+        if (own != null) {
+            resolver().remember(own);
+        }
+    }
+
+    private @Nullable Directory directoryOfChain(int level) {
+        Directory directory = groups.tree().directory(level);
+        Descriptor unit = groups.tree().unit(level);
+        return directory != null && unit != null && directory.unit() == unit.group() ? directory : null;
+    }
+
+    /**
+     * Records everything beyond this agent's group at {@code level - 1} as lost: the other groups of each unit above,
+     * or the unit itself where its directory is unknown.
+     */
+    public void separate(int level, long leaderlessNanos) {
+        long sinceMillis = local.nowMillis() - leaderlessNanos / NANOS_PER_MILLI;
+        List<Descriptor> chain = groups.tree().chain();
+        for (int at = level; at < chain.size(); at++) {
+            Directory directory = at == 0 ? null : directoryOfChain(at);
+            if (directory == null || directory.size() == 0) {
+                resolver().remember(chain.get(at));
+                markSeparated(chain.get(at), sinceMillis);
+                continue;
+            }
+            adopt(directory);
+            for (int i = 0; i < directory.size(); i++) {
+                if (directory.at(i).group() != chain.get(at - 1).group()) {
+                    markSeparated(directory.at(i), sinceMillis);
+                }
+            }
+        }
+    }
+
+    private void markSeparated(Descriptor group, long sinceMillis) {
+        losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, group.node(0)));
+    }
+
+    /** Records a directory's absent groups as lost, unless they are known. */
+    public void adopt(Directory directory) {
+        for (MissingGroup absent : directory.absent()) {
+            if (find(absent) == null) {
+                losses().merge(Loss.silent(absent));
+            }
+        }
+    }
+
+    /**
+     * Resolves the lost groups that this agent is in, or whose agents it finds in the tree.
+     *
+     * @param reach the highest level with a reachable leader
+     */
+    public void resolve(int reach) {
+        LostGroups known = losses;
+        if (known == null) {
+            return;
+        }
+        known.expire();
+        if (reach < groups.tree().top()) {
+            return; // the chain may be stale
+        }
+        if (resolver != null) {
+            resolver.tick(known);
+        }
+        groups.tree().chain().forEach(group -> known.markFound(group.group()));
+    }
+
+    /** Handles a response, which may show that an agent of a lost group is in this tree. */
+    public void onResponse(TreeMessage.GroupResponse response, long from, Address address) {
+        Descriptor top = groups.tree().unit(groups.tree().top());
+        if (resolver != null && top != null && top.group() == response.group()) {
+            resolver.onResponse(from, address, response.leader() != 0);
+        }
+    }
+}

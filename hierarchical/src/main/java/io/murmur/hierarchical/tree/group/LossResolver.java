@@ -1,0 +1,171 @@
+package io.murmur.hierarchical.tree.group;
+
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Directory;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.model.Loss;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Roster;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves lost groups that will never report again. This agent remembers what has dropped out of its view of the
+ * tree, for whatever reason. It replaces a lost unit by the groups that it knew there, and otherwise
+ * {@linkplain LossProbe probes} the agents that it knew, to find out where they are now.
+ */
+final class LossResolver {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int FORMER_MAX = 16;
+    private static final int UNLISTED_MAX = 128;
+    /** Stale directories list an abandoned unit for as long as the partitions that caused its end. */
+    private static final long SEPARATED_SLACK_MILLIS = 600_000;
+
+    private final AgentContext local;
+    private final LocalGroups groups;
+    /** The groups and units of this agent that were split, merged or dropped. */
+    private final RecentGroups<Boolean> dissolved = new RecentGroups<>(FORMER_MAX);
+
+    private final RecentGroups<FormerGroup> rosters = new RecentGroups<>(FORMER_MAX);
+    private final RecentGroups<FormerUnit> directories = new RecentGroups<>(FORMER_MAX);
+    private final RecentGroups<Descriptor> unlisted = new RecentGroups<>(UNLISTED_MAX);
+    private final Map<Long, LossProbe> probes = new LinkedHashMap<>(0);
+
+    private record FormerGroup(long leftMillis, Roster members, Configuration voters) {}
+
+    private record FormerUnit(long leftMillis, Directory groups) {}
+
+    LossResolver(AgentContext local, LocalGroups groups) {
+        this.local = local;
+        this.groups = groups;
+    }
+
+    void dissolved(long group) {
+        dissolved.put(group, true);
+    }
+
+    /** Remembers the level-0 group. Must be called while the roster is still that group's. */
+    void remember(LocalGroup group) {
+        rosters.put(
+                group.group(),
+                new FormerGroup(
+                        local.nowMillis(), local.roster(), group.election().configuration()));
+    }
+
+    void remember(Directory directory) {
+        directories.put(directory.unit(), new FormerUnit(local.nowMillis(), directory));
+    }
+
+    void remember(Descriptor group) {
+        unlisted.put(group.group(), group);
+    }
+
+    /** Runs once per report interval, while this agent reaches the top. */
+    void tick(LostGroups losses) {
+        probes.values().removeIf(probe -> !probe.isNeeded(losses));
+        for (Loss loss : losses.stream().toList()) {
+            if (!probes.containsKey(loss.group()) && !isInChain(loss.group())) {
+                resolve(loss, losses);
+            }
+        }
+        probes.values().removeIf(probe -> probe.tick(losses));
+    }
+
+    private boolean isInChain(long group) {
+        return groups.tree().chain().stream().anyMatch(unit -> unit.group() == group);
+    }
+
+    private void resolve(Loss loss, LostGroups losses) {
+        boolean ended = dissolved.get(loss.group()) != null;
+        FormerUnit unit = directories.get(loss.group());
+        if (unit != null && (ended || isCurrent(unit.leftMillis, loss))) {
+            replace(loss, unit, losses);
+            losses.merge(loss.found());
+        } else if (ended) {
+            losses.merge(loss.found());
+        } else {
+            LossProbe probe = probe(loss);
+            if (probe != null) {
+                probes.put(loss.group(), probe);
+            }
+        }
+    }
+
+    /**
+     * Returns whether what this agent knew at some time still held at a loss. A group that falls silent much later was
+     * reporting meanwhile, with other members. The slack allows for the parent to elect a leader first.
+     */
+    private boolean isCurrent(long knownMillis, Loss loss) {
+        FormationSettings settings = groups.settings().formation();
+        long slackMillis = loss.state() == Loss.State.SILENT
+                ? 2 * (settings.vanishedNanos() + settings.orphanNanos()) / NANOS_PER_MILLI
+                : SEPARATED_SLACK_MILLIS;
+        return loss.atMillis() <= knownMillis + slackMillis;
+    }
+
+    /** All agents write the same records, so that a group that has been found since stays found. */
+    private static void replace(Loss loss, FormerUnit unit, LostGroups losses) {
+
+        for (int i = 0; i < unit.groups.size(); i++) {
+            Descriptor group = unit.groups.at(i);
+            if (!losses.isGone(group.group())) {
+                losses.merge(new Loss(group.group(), loss.state(), loss.atMillis(), group.node(0)));
+            }
+        }
+    }
+
+    private @Nullable LossProbe probe(Loss loss) {
+        FormerGroup former = rosters.get(loss.group());
+        if (former != null && former.voters.members().size() > 0 && isCurrent(former.leftMillis, loss)) {
+            return LossProbe.ofMembers(local, groups, loss.group(), former.members, former.voters);
+        }
+        Descriptor known = descriptor(loss.group());
+        return known == null || known.nodes().isEmpty() ? null : LossProbe.ofNodes(local, groups, known);
+    }
+
+    /** Returns the latest descriptor that this agent has of a group outside its view. */
+    private @Nullable Descriptor descriptor(long group) {
+        Descriptor latest = unlisted.get(group);
+        for (long unit : directories.groups()) {
+            FormerUnit former = directories.get(unit);
+            Descriptor listed = former == null ? null : former.groups.find(group);
+            latest = listed != null && (latest == null || listed.isAfter(latest)) ? listed : latest;
+        }
+        return latest;
+    }
+
+    /**
+     * Handles the response of an agent whose chain has the same top as this agent's.
+     *
+     * @param reachesTop whether that agent reaches the top's leader
+     */
+    void onResponse(long from, Address address, boolean reachesTop) {
+        probes.values().forEach(probe -> probe.onResponse(from, address, reachesTop));
+    }
+
+    /** Remembers the directories and groups that a new view of the tree lacks. */
+    static void onChange(LocalGroups groups, KnownTree before, KnownTree after) {
+        for (Directory known : before.directories()) {
+            Directory next = after.directory(known.level());
+            if (next == null || next.unit() != known.unit() || (isOfChain(known, before) && !isOfChain(known, after))) {
+                if (known.size() > 0) { // empty if this agent never reached the unit
+                    groups.absences().resolver().remember(known);
+                }
+            } else if (next.digest() != known.digest()) {
+                for (int i = 0; i < known.size(); i++) {
+                    if (next.indexOf(known.at(i).group()) < 0) {
+                        groups.absences().resolver().remember(known.at(i));
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isOfChain(Directory directory, KnownTree tree) {
+        Descriptor unit = tree.unit(directory.level());
+        return unit != null && unit.group() == directory.unit();
+    }
+}

@@ -1,0 +1,189 @@
+package io.murmur.hierarchical.tree.group;
+
+import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.model.SwarmTerm;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.ValueInterner;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an agent knows of the tree: its present view, the swarm's term and the groups that it has left. This is the
+ * superclass of {@link LocalGroups}, and not a field, so that it costs an idle agent no object.
+ */
+public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, ValueInterner permits LocalGroups {
+    final AgentContext local;
+    final HierarchySettings settings;
+    final ElectionStore store;
+    private final ValueInterner interner;
+    /** Null until the agent leaves or abandons a group. */
+    private @Nullable FormerGroups former;
+
+    private SwarmTerm swarmTerm;
+    /** Whether the agent has joined or resumed a group, and has not heard of the swarm's leader since. */
+    private boolean unconfirmed;
+
+    private KnownTree tree;
+    private final boolean preformed;
+
+    private long reportedTo;
+    private long reachedNanos = Long.MAX_VALUE;
+
+    TreeKnowledge(
+            AgentContext local,
+            HierarchySettings settings,
+            ElectionStore store,
+            ValueInterner interner,
+            KnownTree tree) {
+        this.local = local;
+        this.settings = settings;
+        this.store = store;
+        this.interner = interner;
+        this.tree = tree;
+        this.preformed = tree.unit(0) != null;
+        this.swarmTerm = preformed ? interner.intern(SwarmTerm.of(tree.chain().getLast())) : store.swarmTerm();
+    }
+
+    public HierarchySettings settings() {
+        return settings;
+    }
+
+    public KnownTree tree() {
+        return tree;
+    }
+
+    @Override
+    public KnownTree get() {
+        return tree;
+    }
+
+    /** Returns whether the agent started in a preformed tree, whose agents all start together. */
+    public boolean isPreformed() {
+        return preformed;
+    }
+
+    /** Replaces the view of the tree, and records the units that the agent leaves. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged tree is already interned
+    public void tree(KnownTree next) {
+        if (next != tree) {
+            assert IntStream.range(0, next.chain().size())
+                            .allMatch(level -> next.chain().get(level).level() == level)
+                    : "the chain skips a level";
+            rememberUnits(next);
+            LossResolver.onChange((LocalGroups) this, tree, next);
+            tree = interner.intern(next);
+        }
+    }
+
+    private void rememberUnits(KnownTree next) {
+        for (int level = 1; level <= tree.top(); level++) {
+            Descriptor unit = tree.unit(level);
+            Descriptor now = next.unit(level);
+            if (unit != null && (now == null || now.group() != unit.group())) {
+                former().leaveUnit(unit);
+            }
+        }
+    }
+
+    /** Returns the last known nodes of this agent's former ancestor units. */
+    public List<Contact> formerNodes() {
+        return former == null ? List.of() : former.nodes();
+    }
+
+    @Override
+    public <T> T intern(T value) {
+        return interner.intern(value);
+    }
+
+    /** Records that members of a former group are unaccounted for. They may return. */
+    void markMissing(long group) {
+        former().markMissing(group, local.nowMillis());
+    }
+
+    boolean hasUnaccountedMembers() {
+        return former != null
+                && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
+    }
+
+    void markUnconfirmed(boolean value) {
+        unconfirmed = value;
+    }
+
+    /** Returns the highest term of the swarm's leader that this agent has known; see {@link KnownTerm}. */
+    public SwarmTerm swarmTerm() {
+        return swarmTerm;
+    }
+
+    void swarmTerm(SwarmTerm term) {
+        if (!term.equals(swarmTerm)) {
+            swarmTerm = interner.intern(term);
+            store.swarmTerm(term);
+        }
+    }
+
+    void confirmSwarmTerm(SwarmTerm term) {
+        swarmTerm(term);
+        unconfirmed = false;
+    }
+
+    /** Returns whether there may be units above the agent's group that it has yet to learn of. */
+    public boolean mayBeDetached() {
+        return unconfirmed && tree.top() == 0 && swarmTerm.group() != local.group();
+    }
+
+    /** Records that this agent reaches the top's leader. */
+    public void markReached() {
+        reachedNanos = local.nowNanos();
+    }
+
+    /** Returns whether this agent last reached the top's leader more than {@code nanos} ago. */
+    public boolean isCutOffFor(long nanos) {
+        return reachedNanos < local.nowNanos() - nanos;
+    }
+
+    /** Returns the receiver of this agent's latest report, or 0. */
+    public long reportedTo() {
+        return reportedTo;
+    }
+
+    public void reportedTo(long agent) {
+        reportedTo = agent;
+    }
+
+    FormerGroups former() {
+        if (former == null) {
+            former = new FormerGroups();
+        }
+        return former;
+    }
+
+    @Nullable
+    HardState remembered(long group) {
+        return former == null ? null : former.hardState(group);
+    }
+
+    Map<Long, HardState> formerHardStates() {
+        return former == null ? new LinkedHashMap<>() : former.hardState();
+    }
+
+    /** Returns whether an agent was the leader or a voter of one of this agent's former groups. */
+    public boolean wasVoterOrLeader(long group, long agent) {
+        return former != null && former.wasVoterOrLeader(group, agent);
+    }
+
+    /** Returns whether an agent was a node of one of this agent's former units. */
+    public boolean wasNode(long unit, long agent) {
+        return former != null && former.wasNode(unit, agent);
+    }
+
+    public ElectionStore store() {
+        return store;
+    }
+}

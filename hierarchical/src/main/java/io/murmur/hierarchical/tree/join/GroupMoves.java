@@ -1,0 +1,443 @@
+package io.murmur.hierarchical.tree.join;
+
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Directory;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.hierarchical.tree.wire.TreeCodec;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.wire.DatagramLayout;
+import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves an agent between level-0 groups: after a merge order, towards a nearer group, or out of a leaderless one. An
+ * agent always announces its own arrival and departure.
+ */
+public final class GroupMoves {
+    /** The number of members, besides the leader, that are notified of a departure. Gossip reaches the rest. */
+    private static final int DEPARTURE_FANOUT = 3;
+    /** The number of group members, and of other groups' nodes, that an agent samples as contacts when it leaves. */
+    private static final int FORMER_MAX = 8;
+    /** One in this many of an orphan's join requests goes to an agent that is not in its view of the tree. */
+    private static final int OTHERS_EVERY = 4;
+
+    private final AgentContext local;
+    private final HierarchySettings settings;
+    private final LocalGroups groups;
+    private List<Address> seeds = List.of();
+    /** Agents of a tree that the flat swarm has introduced. They serve as further seeds. */
+    private List<Address> introduced = List.of();
+
+    private boolean seedRequired;
+    /** Whether the group has been leaderless for so long that the agent joins the first other group to respond. */
+    private boolean orphaned;
+    /** Null until the agent sends or receives a search request. */
+    private @Nullable GroupFinder finder;
+
+    /** The group that this agent last left by a merge order, and when. */
+    private long merged;
+
+    private long mergedNanos;
+
+    /** When this agent last left a group to search for another. */
+    private long soughtNanos;
+
+    /** Null unless the agent is orphaned. */
+    private @Nullable Refounding refounding;
+
+    /** Null unless the group is deserted. */
+    private @Nullable Succession succession;
+
+    public GroupMoves(AgentContext local, HierarchySettings settings, LocalGroups groups) {
+        this.local = local;
+        this.settings = settings;
+        this.groups = groups;
+    }
+
+    /** Returns whether the tick has work at an agent that has not needed this component yet. */
+    public static boolean isNeeded(AgentContext local, HierarchySettings settings, LocalGroups groups) {
+        LocalGroup membership = groups.at(0);
+        return isMisplaced(local, groups)
+                || (membership != null
+                        && (membership.isOrphaned(settings.formation().orphanNanos()) || membership.isDeserted()));
+    }
+
+    public GroupFinder finder() {
+        if (finder == null) {
+            finder = new GroupFinder(local, groups, settings.formation(), this);
+        }
+        return finder;
+    }
+
+    public void seeds(SeedList list) {
+        seeds = List.copyOf(list.addresses());
+        seedRequired = list.namesOthersThan(local.self().address());
+    }
+
+    /** Returns whether the agent waits indefinitely for a seed. */
+    boolean seedRequired() {
+        return seedRequired;
+    }
+
+    /** Returns the seeds' current addresses. */
+    public List<Address> seeds() {
+        return introduced.isEmpty()
+                ? seeds
+                : Stream.concat(seeds.stream(), introduced.stream()).toList();
+    }
+
+    /** Replaces the addresses that serve as seeds besides the configured ones. */
+    public void introduce(List<Address> agents) {
+        introduced = agents;
+    }
+
+    /**
+     * Leaves the group and searches for another, like a new agent. Tries {@code contacts} first, then former contacts.
+     */
+    public void seek(List<Contact> contacts) {
+        List<Address> former = sampleContacts();
+        announceDeparture();
+        groups.leave();
+        groups.tree(KnownTree.NONE);
+        local.enter(Lifecycle.JOINING);
+        soughtNanos = local.nowNanos();
+        finder().start(contacts, former);
+    }
+
+    /** Returns whether this agent has searched for so long that no other group may exist. */
+    public boolean searchesInVain() {
+        return local.lifecycle() == Lifecycle.JOINING
+                && local.nowNanos() - soughtNanos >= settings.formation().refoundNanos();
+    }
+
+    /** Leaves a group that is merged, and joins the one with these nodes. */
+    public void merge(List<Contact> nodes) {
+        merged = local.group();
+        mergedNanos = local.nowNanos();
+        seek(nodes);
+    }
+
+    /** Returns whether a group has just been merged. Its members respond for it until they receive the order. */
+    public boolean isDissolving(long group) {
+        return group == merged
+                && local.nowNanos() - mergedNanos < settings.formation().transitNanos();
+    }
+
+    /** Handles the response to a probe for a nearer group, and moves there. */
+    public void onReferral(TreeMessage.Referral referral, long from) {
+        List<Contact> nearer = isMisplaced(local, groups) ? finder().nearer(referral, from) : List.of();
+        if (!nearer.isEmpty()) {
+            seek(nearer);
+        }
+    }
+
+    /** Returns whether a nearer group may exist: this agent is a follower, and its group is mostly in another zone. */
+    private static boolean isMisplaced(AgentContext local, LocalGroups groups) {
+        Descriptor group = groups.tree().unit(0);
+        Zone zone = local.self().zone();
+        LocalGroup membership = groups.at(0);
+        return group != null
+                && membership != null
+                && !membership.leads()
+                && group.group() == local.group()
+                && group.zone().shared(zone) < zone.depth();
+    }
+
+    /**
+     * Returns a random node of a random group in the parent unit, or of the unit itself if its directory is unknown.
+     */
+    private @Nullable Contact neighbour() {
+        Directory directory = groups.tree().directory(1);
+        Descriptor group = directory == null || directory.size() == 0
+                ? groups.tree().unit(1)
+                : directory.at(local.random().nextInt(directory.size()));
+        return group == null || group.nodes().isEmpty()
+                ? null
+                : group.node(local.random().nextInt(group.nodes().size()));
+    }
+
+    /** Samples members of this group and nodes of other groups. */
+    private List<Address> sampleContacts() {
+        Set<Address> known = new LinkedHashSet<>();
+        for (int i = 0; i < FORMER_MAX; i++) {
+            Member peer = local.randomPeer();
+            Contact neighbour = neighbour();
+            if (peer != null) {
+                known.add(peer.address());
+            }
+            if (neighbour != null && neighbour.id() != local.id()) {
+                known.add(neighbour.address());
+            }
+        }
+        return List.copyOf(known);
+    }
+
+    /**
+     * Continues any search, and probes for a nearer group. An orphaned member sends a join request to one other agent.
+     */
+    public void tick() {
+        if (finder != null) {
+            finder.tick();
+        }
+        if (isMisplaced(local, groups)) {
+            finder().probe();
+        }
+        LocalGroup membership = groups.at(0);
+        orphaned = membership != null
+                && membership.isOrphaned(settings.formation().orphanNanos())
+                && !mayElect(membership);
+        Address other = orphaned ? other() : null;
+        if (other != null) {
+            local.send(other, new Message.Join(local.self()));
+        }
+        if (orphaned && membership != null && local.lifecycle() == Lifecycle.READY) {
+            refoundIfDue(membership);
+        } else {
+            refounding = null;
+        }
+        succeedIfDeserted();
+    }
+
+    /**
+     * Returns whether a quorum is alive, so that moving would only cost the group its voters. Few survivors are slow to
+     * notice that all others are dead, so elections must also be taking place.
+     */
+    private boolean mayElect(LocalGroup membership) {
+        return membership.election().votes()
+                && membership.countVoters(Status.ALIVE)
+                        >= membership.election().configuration().quorum()
+                && membership.silentNanos() < 2 * settings.formation().orphanNanos()
+                && membership.leaderlessNanos() < settings.formation().refoundNanos();
+    }
+
+    /** Replaces a group whose voters have left by a new one, in the same place in the tree. */
+    private void succeedIfDeserted() {
+        LocalGroup membership = groups.at(0);
+        if (membership == null || !membership.isDeserted() || local.lifecycle() != Lifecycle.READY) {
+            succession = null;
+            return;
+        }
+        if (succession == null || !succession.isOf(membership)) {
+            succession = new Succession(local, groups, membership);
+        }
+        if (succession.tick()) {
+            succession = null;
+            orphaned = false;
+            succeed(membership.group());
+        }
+    }
+
+    private void succeed(long deserted) {
+        Roster former = local.roster();
+        groups.absences().dissolved(deserted);
+        announceDeparture();
+        groups.leave();
+        long group = newGroup();
+        groups.tree(groups.tree().with(new Descriptor(group, 0, 0, 0, List.of(groups.self()))));
+        groups.enter(group, local.roster(), deserted, Configuration.founding(Ids.of(local.id()), local.id()));
+        local.observe(new TreeEvent.Regrouped(0, deserted, group));
+        former.forEach(member -> {
+            if (member.status() == Status.DEAD) {
+                local.claim(member);
+            }
+        });
+    }
+
+    /** Handles a join request of a member of this agent's own group. */
+    public void onJoinRequest(long member) {
+        if (succession != null) {
+            succession.onRequest(member);
+        }
+    }
+
+    /** Replaces a group that has stayed leaderless although this agent has searched for another. */
+    private void refoundIfDue(LocalGroup membership) {
+        if (refounding == null) {
+            refounding = new Refounding(local, settings.formation().refoundNanos());
+        }
+        Member founder = refounding.founder(membership.leaderlessNanos());
+        if (founder != null && founder.id() != local.id()) {
+            local.send(founder.address(), new Message.Join(local.self()));
+        } else if (founder != null) {
+            giveUp();
+            finder().remember(sampleContacts());
+            announceDeparture();
+            groups.leave();
+            found();
+            orphaned = false;
+            refounding = null;
+        }
+    }
+
+    /** Founds a group with this agent as its only member. */
+    void found() {
+        groups.join(newGroup(), Configuration.founding(Ids.of(local.id())));
+    }
+
+    private long newGroup() {
+        return SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
+    }
+
+    /** Records the group, and all that this agent knows of the tree, as lost. */
+    private void giveUp() {
+        LocalGroup membership = groups.at(0);
+        local.observe(new TreeEvent.Abandoned(0, local.group()));
+        groups.absences().separate(0, membership == null ? 0 : membership.leaderlessNanos());
+        groups.absences().depart();
+    }
+
+    /**
+     * Returns an agent that may be in another group. This is usually a node from the view of the tree. That node may be
+     * overloaded, so it is sometimes a former contact or a member that has left.
+     */
+    private @Nullable Address other() {
+        Address node = outsideNode();
+        List<Address> others = others();
+        if (node != null && (others.isEmpty() || local.random().nextInt(OTHERS_EVERY) > 0)) {
+            return node;
+        }
+        return others.isEmpty() ? null : others.get(local.random().nextInt(others.size()));
+    }
+
+    private @Nullable Address outsideNode() {
+        Contact node = neighbour();
+        Member peer = node == null ? null : local.roster().find(node.id());
+        return node == null || (peer != null && peer.status().live()) ? null : node.address();
+    }
+
+    private List<Address> others() {
+        List<Address> others = new ArrayList<>(finder().contacts());
+        local.roster().forEach(member -> {
+            if (member.status() == Status.LEFT) {
+                others.add(member.address());
+            }
+        });
+        return others;
+    }
+
+    /** Joins the responder's group if this agent is orphaned. Returns whether it did. */
+    public boolean joinIfOrphaned(DatagramReader datagram) {
+        boolean moves = orphaned || (succession != null && succession.isFounder(datagram.sender()));
+        if (!moves || datagram.group() == 0 || !listsMembers(datagram)) { // a flat agent has no group to offer
+            return false;
+        }
+        orphaned = false;
+        succession = null;
+        groups.absences().depart();
+        finder().remember(sampleContacts());
+        announceDeparture();
+        groups.leave();
+        groups.join(datagram.group(), Configuration.NONE);
+        local.state(local.state().carried());
+        local.claim(local.self());
+        return true;
+    }
+
+    private static boolean listsMembers(DatagramReader datagram) {
+        return datagram.messages().stream().anyMatch(message -> message instanceof Message.Known);
+    }
+
+    /**
+     * Abandons a group that appears to be dissolved, and searches for another. Returns whether there are any contacts.
+     */
+    boolean abandon() {
+        giveUp();
+        seek(List.of());
+        return !finder().contacts().isEmpty();
+    }
+
+    /**
+     * Notifies the leader and a few members that this agent has left. A group that is ending cannot be relied on for
+     * gossip, so all its members are notified. Those that seem dead may be paused, and read it later.
+     */
+    private void announceDeparture() {
+        LocalGroup membership = groups.at(0);
+        if (membership == null
+                || !membership.isLed()
+                || local.roster().live() < settings.formation().groupMin()) {
+            local.roster().forEach(member -> {
+                if (member.id() != local.id() && member.status() != Status.LEFT) {
+                    announceDeparture(member.address());
+                }
+            });
+            return;
+        }
+        Contact leader = membership.leader();
+        if (leader != null) {
+            announceDeparture(leader.address());
+        }
+        for (int i = 0; i < DEPARTURE_FANOUT; i++) {
+            Member peer = local.randomPeer();
+            if (peer != null) {
+                announceDeparture(peer.address());
+            }
+        }
+    }
+
+    private void announceDeparture(Address to) {
+        DatagramWriter datagram = local.open(to);
+        datagram.update(local.self().with(Status.LEFT), local.id());
+        local.send(to, datagram);
+    }
+
+    /** Marks a dead member as left if an agent of another group responds at its address, with its name. */
+    public static void dismissReplaced(AgentContext local, DatagramReader datagram, Address from) {
+        if (local.roster().dead() == 0 || !datagram.contains(DatagramLayout.KNOWN)) {
+            return;
+        }
+        for (Message message : datagram.messages()) {
+            if (message instanceof Message.Known(Member sender) && sender.id() == datagram.sender()) {
+                local.roster().forEach(member -> {
+                    if (member.status() == Status.DEAD
+                            && member.id() != sender.id()
+                            && member.address().equals(from)
+                            && member.name().equals(sender.name())) {
+                        local.claim(member.with(Status.LEFT));
+                    }
+                });
+                return;
+            }
+        }
+    }
+
+    /** Responds that this agent is not a member of a group. */
+    public void deny(long group, Reply reply) {
+        reply.add(TreeCodec.wrap(new TreeMessage.Left(group)));
+    }
+
+    /** Marks a member as left after its departure notice was lost. Returns why the message is rejected, or null. */
+    public TreeEvent.@Nullable Reason onLeft(TreeMessage.Left left, long from) {
+        Member member = local.roster().find(from);
+        if (left.group() != local.group()) {
+            return TreeEvent.Reason.FOREIGN_GROUP;
+        }
+        if (member != null && member.status() != Status.LEFT) {
+            local.claim(member.with(Status.LEFT));
+        }
+        return member == null ? TreeEvent.Reason.STRANGER : null;
+    }
+}

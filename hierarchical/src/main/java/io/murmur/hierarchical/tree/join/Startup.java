@@ -1,0 +1,180 @@
+package io.murmur.hierarchical.tree.join;
+
+import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Message;
+import java.util.List;
+
+/**
+ * Gets an agent that starts without an initial tree into its first group, in one of three ways.
+ * <ul>
+ * <li>Resume: an agent with a persisted group re-enters it immediately and waits for a leader. If the group was
+ *     dissolved, former members redirect the agent. If no leader appears, the agent eventually abandons the group.
+ * <li>Join: an agent with seeds requests a group from them, and joins the first that responds.
+ * <li>Found (bootstrap): an agent without seeds founds the first group immediately. If all agents have seeds, one that
+ *     receives requests founds it after a delay, unless one of its own seeds with a lower id is searching too. If two
+ *     agents still both found a group, their trees merge later. An agent whose configuration names no other agent also
+ *     founds one when its search times out.
+ * </ul>
+ */
+public final class Startup {
+    /** The number of report intervals for which an agent asks all its seeds before it founds a group. */
+    private static final int SEARCH_REPORTS = 2;
+    /** The maximum number of seeds that it asks in one interval. */
+    private static final int SEEDS_MAX = 16;
+
+    private final AgentContext local;
+    private final HierarchySettings settings;
+    private final LocalGroups groups;
+    private final GroupMoves moves;
+
+    /** Whether the agent has resumed its persisted group and has not seen a leader there. */
+    private boolean resumes;
+    /** Whether the agent started without a group, or abandoned the resumed one. */
+    private boolean searches;
+    /** When the search started, or the last referral arrived. */
+    private long sinceNanos;
+    /** When the agent last deferred to a seed with a lower id. */
+    private long yieldedNanos = Long.MIN_VALUE / 2;
+    /** Whether other agents use this one as a seed. */
+    private boolean contacted;
+    /** The intervals in which it has asked all seeds since. Counted in ticks, because a stalled agent asks nobody. */
+    private int asked;
+
+    public Startup(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
+        this.local = local;
+        this.settings = settings;
+        this.groups = groups;
+        this.moves = moves;
+    }
+
+    /** Resumes the persisted group, or starts searching. */
+    public void start() {
+        long kept = groups.store().group();
+        if (kept == 0) {
+            search();
+        } else {
+            resumes = true;
+            groups.join(kept, Configuration.NONE);
+        }
+    }
+
+    /** Searches for a group, and founds one if there is none. */
+    public void search() {
+        searches = true;
+        restartWait();
+        if (local.lifecycle() == Lifecycle.READY) { // no seeds to wait for
+            found();
+        }
+    }
+
+    private void found() {
+        moves.found();
+    }
+
+    /** Handles a search or join request while this agent has no group. If the sender has one, requests to join it. */
+    public void onJoinRequest(Contact by, long group, Reply reply) {
+        if (searches) {
+            contacted = true;
+            if (moves.seeds().contains(by.address()) && Long.compareUnsigned(by.id(), local.id()) < 0) {
+                yieldedNanos = local.nowNanos();
+            }
+        }
+        if (group != 0 && local.lifecycle() == Lifecycle.JOINING) {
+            reply.add(new Message.Join(local.self()));
+        }
+    }
+
+    /** Resets the bootstrap delay, because a swarm already exists. */
+    public void onReferral() {
+        restartWait();
+    }
+
+    private void restartWait() {
+        sinceNanos = local.nowNanos();
+        asked = 0;
+    }
+
+    /**
+     * Records that a flat swarm has responded. Its agents have no group to offer.
+     *
+     * @param mayFound whether to found the first group, as if other agents were waiting for it; otherwise waits
+     */
+    public void onFlatSwarm(boolean mayFound) {
+        contacted = mayFound;
+        if (!mayFound) {
+            restartWait();
+        }
+    }
+
+    /** Returns whether to keep others from joining the resumed group, which may have been dissolved. */
+    public boolean hidesGroup() {
+        return resumes && isLeaderlessFor(settings.formation().orphanNanos());
+    }
+
+    /**
+     * Advances the startup. Returns true when it is complete: the agent has a group, and is not waiting for a resumed
+     * group's leader.
+     */
+    public boolean tick() {
+        if (resumes) {
+            resume();
+        } else if (searches && local.group() == 0) {
+            foundIfDue();
+        }
+        return !resumes && local.group() != 0;
+    }
+
+    private void resume() {
+        LocalGroup membership = groups.at(0);
+        if (membership != null && membership.leads() && local.lifecycle() == Lifecycle.JOINING) {
+            local.enter(Lifecycle.READY); // a leader need not wait for peers
+        }
+        if (membership == null || membership.isLed()) {
+            resumes = false;
+        } else if (isLeaderlessFor(settings.formation().refoundNanos())) {
+            resumes = false;
+            local.enter(moves.abandon() ? Lifecycle.JOINING : Lifecycle.READY);
+            search();
+        }
+    }
+
+    private boolean isLeaderlessFor(long nanos) {
+        LocalGroup membership = groups.at(0);
+        return membership != null && membership.leaderlessNanos() > nanos;
+    }
+
+    private void foundIfDue() {
+        long timeoutNanos = settings.formation().orphanNanos();
+        boolean timedOut = !moves.seedRequired() && local.nowNanos() - sinceNanos >= timeoutNanos;
+        if (!(contacted || timedOut) || local.lifecycle() != Lifecycle.JOINING) {
+            return;
+        }
+        boolean yields = local.nowNanos() - yieldedNanos < timeoutNanos;
+        if (!yields && (asked >= SEARCH_REPORTS || (timedOut && !contacted))) {
+            found();
+            local.enter(Lifecycle.READY);
+        } else {
+            askSeeds();
+        }
+    }
+
+    /** Seeds that start together so learn of each other, which the join retries leave to chance. */
+    private void askSeeds() {
+        asked++;
+        List<Address> seeds = moves.seeds().stream()
+                .filter(seed -> !seed.equals(local.self().address()))
+                .toList();
+        int first = seeds.size() > SEEDS_MAX ? local.random().nextInt(seeds.size()) : 0;
+        for (int i = 0; i < Math.min(seeds.size(), SEEDS_MAX); i++) {
+            moves.finder().seek(seeds.get((first + i) % seeds.size()));
+        }
+    }
+}

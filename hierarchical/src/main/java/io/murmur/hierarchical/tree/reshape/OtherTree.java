@@ -1,0 +1,69 @@
+package io.murmur.hierarchical.tree.reshape;
+
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.GroupPolls;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
+import io.murmur.protocol.host.AgentContext;
+import java.util.List;
+
+/**
+ * The tree that a discovery message advertises. If senders are proven, a leader acts only once several of that tree's
+ * nodes have confirmed it. A tree with too few agents for that moves to the larger one.
+ */
+record OtherTree(
+        AgentContext local,
+        LocalGroups groups,
+        FormationSettings settings,
+        TreeMessage.Discovery discovery,
+        long from) {
+    private static final int CONFIRMATIONS_MAX = 3;
+
+    /** Returns whether this tree gives way to another of the same height. */
+    boolean yieldsTo(List<Descriptor> chain) {
+        int larger = local.host().provesSenders() ? weight(chain) - weight(discovery.chain()) : 0;
+        return larger > 0
+                || (larger == 0
+                        && Long.compareUnsigned(
+                                        chain.getLast().group(), discovery.top().group())
+                                < 0);
+    }
+
+    /** Returns whether the tree with this chain may move into this tree's group or unit at a level. */
+    boolean mayAbsorb(List<Descriptor> chain, int level) {
+        return isConfirmed(level, weight(chain));
+    }
+
+    /** Returns whether the claimed size is credible enough to found a unit above both trees. */
+    boolean hasClaimedSize() {
+        return isConfirmed(discovery.top().level(), Math.min(discovery.size(), confirmationsMax()));
+    }
+
+    private boolean isConfirmed(int level, int needed) {
+        if (!local.host().provesSenders()) {
+            return true;
+        }
+        GroupPolls.Claim claim = new GroupPolls.Claim(from, discovery.chain().get(level), discovery);
+        return groups.polls().confirms(claim, nodes(discovery.chain().subList(0, level + 1)), needed);
+    }
+
+    /** Returns how many confirmations a tree can provide, and so requires of another. */
+    private int weight(List<Descriptor> chain) {
+        return Math.min(nodes(chain).size(), confirmationsMax());
+    }
+
+    /** The smallest tree with a unit shows one group's members, and the leader of another. */
+    private int confirmationsMax() {
+        return Math.min(CONFIRMATIONS_MAX, settings.groupMin() + 1);
+    }
+
+    private static List<Contact> nodes(List<Descriptor> chain) {
+        return chain.reversed().stream()
+                .flatMap(unit -> unit.nodes().stream())
+                .distinct()
+                .limit(GroupPolls.WITNESSES_MAX)
+                .toList();
+    }
+}

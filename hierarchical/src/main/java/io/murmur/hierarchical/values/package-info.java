@@ -1,9 +1,0 @@
-/**
- * Extends values beyond their writer's group. {@link io.murmur.hierarchical.values.Values} is the entry point. It picks
- * the agents that serve large values and count as replicas, and runs the {@code OwnerMonitor}, which detects that
- * the owner of expiring keys is gone.
- */
-@NullMarked
-package io.murmur.hierarchical.values;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.election;
-
-import org.jspecify.annotations.NullMarked;

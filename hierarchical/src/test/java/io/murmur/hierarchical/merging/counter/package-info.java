@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.merging.counter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.merging;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.merging.part;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.hierarchical.query.values;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package io.murmur.hierarchical.tree.election;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.testing.Chaos;
+import io.murmur.hierarchical.testing.Group;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * At most one leader per term, and one lease holder at a time, under partitions, loss, restarts, drift and divergent
+ * views. The checker reports the seed of a failing run.
+ */
+class ElectionSafetyScenarioTest {
+    private static final int FAULTS = 30;
+
+    private record Tally(long leases, long steps) {}
+
+    @Test
+    void neverHasTwoLeadersWhateverHappens() {
+        Tally tally = strike(0, 1_000);
+        assertTrue(tally.leases > 3_000 && tally.steps > 4_000, "hardly anything happened: " + tally);
+    }
+
+    @Test
+    @Tag("campaign")
+    void neverHasTwoLeadersInTenThousandRuns() {
+        Tally tally = strike(1_000, 11_000);
+        assertTrue(tally.leases > 30_000 && tally.steps > 40_000, "hardly anything happened: " + tally);
+    }
+
+    private static Tally strike(long from, long to) {
+        long leases = 0;
+        long steps = 0;
+        for (long seed = from; seed < to; seed++) {
+            Group group = Chaos.group(seed);
+            Chaos.inject(group, FAULTS);
+            Chaos.end(group);
+            boolean led = group.runUntil(() -> group.leader().isPresent(), 5 * Group.SECOND);
+            assertTrue(led || Chaos.lostDisks(group), "seed " + seed + ": no leader after the faults stopped");
+            group.runFor(Group.SECOND);
+            leases += group.checker().leases();
+            steps += group.checker().steps();
+        }
+        return new Tally(leases, steps);
+    }
+}

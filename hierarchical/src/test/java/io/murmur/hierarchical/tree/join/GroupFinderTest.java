@@ -1,0 +1,73 @@
+package io.murmur.hierarchical.tree.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
+import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestContext;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Agent 0 is in a distant group. Only the member that it probed may refer it to another. */
+class GroupFinderTest {
+    private static final int TICKS_MAX = 100;
+    private static final Contact LEADER = contact(1);
+    /** The only member that is probed, because the leader is skipped. */
+    private static final Contact GUIDE = contact(2);
+
+    private static final Contact OUTSIDER = contact(9);
+    private static final Contact NEARER = contact(20);
+    private static final TreeMessage.Referral REFERRAL = new TreeMessage.Referral(1, List.of(NEARER));
+
+    private final TestContext bench = new TestContext(1, 3);
+    private final LocalGroups groups = new LocalGroups(
+            bench.local,
+            HierarchySettings.lan(),
+            ElectionStore.FORGETFUL,
+            ValueInterner.NONE,
+            KnownTree.NONE.with(new Descriptor(60, 0, 4, 2, List.of(LEADER, GUIDE))));
+    private final GroupFinder finder = new GroupFinder(
+            bench.local, groups, FormationSettings.lan(), new GroupMoves(bench.local, HierarchySettings.lan(), groups));
+
+    private static Contact contact(int index) {
+        return new Contact(Swarm.member(index).id(), Swarm.address(index));
+    }
+
+    private void probe() {
+        for (int tick = 0; tick < TICKS_MAX; tick++) {
+            finder.probe();
+            if (bench.host.takeSent().stream().anyMatch(sent -> sent.to().equals(GUIDE.address()))) {
+                return;
+            }
+        }
+        throw new AssertionError("no probe was sent");
+    }
+
+    @Test
+    void ignoresAnUnsolicitedReferral() {
+        assertEquals(List.of(), finder.nearer(REFERRAL, GUIDE.id()));
+    }
+
+    @Test
+    void acceptsTheProbedMembersReferralOnce() {
+        probe();
+        assertEquals(List.of(NEARER), finder.nearer(REFERRAL, GUIDE.id()));
+        assertEquals(List.of(), finder.nearer(REFERRAL, GUIDE.id()));
+    }
+
+    @Test
+    void aThirdPartyReferralIsIgnoredAndLeavesTheProbeOpen() {
+        probe();
+        assertTrue(finder.nearer(REFERRAL, OUTSIDER.id()).isEmpty());
+        assertEquals(List.of(NEARER), finder.nearer(REFERRAL, GUIDE.id()));
+    }
+}

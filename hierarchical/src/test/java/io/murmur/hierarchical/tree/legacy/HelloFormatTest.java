@@ -1,0 +1,32 @@
+package io.murmur.hierarchical.tree.legacy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.hierarchical.tree.wire.TreeDigest;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.DatagramWriter;
+import java.util.HexFormat;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The encodings of the messages of family 8 must not change. */
+class HelloFormatTest {
+    @Test
+    void aHelloKeepsItsBytes() {
+        assertEndsWith("0808", datagram -> new Hello(false, false, false).write(datagram.extension(Hello.BYTES)));
+        assertEndsWith("0807", datagram -> new Hello(true, true, true, false).write(datagram.extension(Hello.BYTES)));
+    }
+
+    @Test
+    void theDigestOfAViewKeepsItsBytes() {
+        assertEndsWith("081001020305", datagram -> TreeDigest.append(TreeDigest.of(0x01020304L), 0, datagram));
+    }
+
+    private static void assertEndsWith(String hex, Consumer<DatagramWriter> message) {
+        DatagramWriter datagram = new DatagramWriter();
+        datagram.lend(new byte[256], 0, 256);
+        message.accept(datagram.header(1, 2, 3, 4, Hash.of(5, 5, 5, 5)));
+        int end = datagram.length();
+        assertEquals(hex, HexFormat.of().formatHex(datagram.bytes(), end - hex.length() / 2, end));
+    }
+}

@@ -1,0 +1,159 @@
+package io.murmur.hierarchical.tree.reshape;
+
+import static io.murmur.hierarchical.testing.Scene.id;
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.testing.GrownTree;
+import io.murmur.hierarchical.testing.Liar;
+import io.murmur.hierarchical.testing.Scene;
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.wire.TreeMessage;
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.testing.Swarm;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The checks that need proven senders do not keep an honest tree from changing. */
+class ProvenTreeScenarioTest {
+    private static final HierarchySettings SETTINGS =
+            HierarchySettings.lan().with(FormationSettings.lan().withGroups(20, 6));
+
+    private static GrownTree grow(int size, long seed) {
+        GrownTree tree = new GrownTree(size, new Swarm(Settings.lan(), seed).proveSenders(), SETTINGS);
+        tree.swarm.run(15 * SECOND);
+        return tree;
+    }
+
+    private static long groups(GrownTree tree) {
+        return tree.agents(_ -> true).stream().map(tree.swarm::group).distinct().count();
+    }
+
+    private static long count(GrownTree tree, Class<? extends Event> kind) {
+        return tree.swarm.history().events(kind).count();
+    }
+
+    @Test
+    void aTreeGrowsAndFailsOverWithoutARefusalOrALostGroup() {
+        GrownTree tree = grow(50, 1);
+        Liar member = Liar.in(tree);
+        int failed = member.leader();
+        tree.swarm.crash(failed);
+        assertTrue(tree.swarm.until(() -> member.group().led() && member.group().leader() != id(failed), 2 * SECOND));
+        tree.swarm.run(10 * SECOND);
+        assertEquals(List.of(), tree.swarm.history().events(Refused.class).toList());
+        assertEquals(0, count(tree, TreeEvent.Merged.class));
+        assertEquals(
+                List.of(),
+                tree.agents(agent -> !tree.hierarchy(agent).view().lost().isEmpty()));
+    }
+
+    @Test
+    void aRelayedTransferReplacesALeavingLeaderAtOnce() {
+        GrownTree tree = grow(18, 2);
+        int leader = tree.agents(agent ->
+                        !tree.hierarchy(agent).led(tree.swarm.nowNanos()).isEmpty())
+                .getFirst();
+        tree.swarm.act(leader, agent -> agent.leave(tree.swarm.nowNanos()));
+        tree.swarm.run(SECOND / 10);
+        assertEquals(List.of(), tree.agents(agent -> {
+            TreeView.GroupView group = new Liar(tree, agent).group();
+            return agent != leader && (!group.led() || group.leader() == id(leader));
+        }));
+    }
+
+    @Test
+    void aSmallGroupIsMergedIntoAConfirmedOne() {
+        GrownTree tree = grow(50, 3);
+        Liar member = Liar.in(tree);
+        long before = groups(tree);
+        for (int peer : member.peers().stream()
+                .filter(each -> each != member.leader())
+                .skip(2)
+                .toList()) {
+            tree.swarm.act(peer, agent -> agent.leave(tree.swarm.nowNanos()));
+            tree.swarm.run(2 * SECOND);
+            tree.swarm.crash(peer);
+        }
+        tree.swarm.run(5 * SECOND);
+        assertEquals(1, count(tree, TreeEvent.Merged.class));
+        assertEquals(before - 1, groups(tree));
+    }
+
+    @Test
+    void aMemberThatMissedASplitAndItsLeaderIsRedirected() {
+        GrownTree tree = grow(20, 4);
+        long group = tree.swarm.group(19);
+        tree.swarm.network().only((from, to) -> from != 19 && to != 19);
+        tree.swarm.act(0, agent -> agent.leave(tree.swarm.nowNanos()));
+        IntStream.range(0, 4).forEach(_ -> tree.swarm.join(5));
+        assertTrue(tree.swarm.until(() -> count(tree, TreeEvent.Split.class) > 0, 5 * SECOND));
+        tree.swarm.run(SECOND);
+        tree.swarm.network().heal();
+        assertTrue(tree.swarm.until(() -> tree.swarm.group(19) != group, SECOND));
+        assertNotEquals(0, tree.swarm.group(19));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 8, 16, 24})
+    void separateTreesUnite(int others) {
+        GrownTree tree = grow(8, others);
+        tree.swarm.network().only((from, to) -> from < 8 == to < 8);
+        int first = tree.swarm.join();
+        for (int i = 1; i < others; i++) {
+            tree.swarm.run(SECOND / 2);
+            tree.swarm.join(first);
+        }
+        tree.swarm.run(10 * SECOND);
+        tree.swarm.network().heal();
+        tree.agents(agent -> agent < 8)
+                .forEach(agent -> tree.hierarchy(agent).seeds(SeedList.of(List.of(Swarm.address(first)))));
+        tree.settle();
+    }
+
+    @Test
+    void aGroupIsListedAlthoughALiarHasTakenItsId() {
+        GrownTree tree = grow(26, 5);
+        Liar liar = Liar.in(tree);
+        int leader = liar.leader();
+        int top = liar.leader(1);
+        long group = liar.group().group();
+        Descriptor invented = new Descriptor(
+                group,
+                0,
+                999,
+                1,
+                Scene.group(group, 0, liar.agent(), 101, 102, 103, 104, 105, 106)
+                        .nodes());
+        TreeMessage report = new TreeMessage.Report(
+                1, liar.view().group(1).group(), 0, invented, new Summary(9, 1, 0, 0, 0, 0, 1, false), 0, 0);
+        tree.swarm.network().only((from, to) -> from != leader || to != top);
+        for (int second = 0; second < 24; second++) {
+            if (second == 8) {
+                assertTrue(isListed(tree, top, liar.agent()));
+                tree.swarm.network().heal();
+            }
+            liar.send(top, report);
+            tree.swarm.run(SECOND);
+        }
+        assertTrue(isListed(tree, top, leader));
+    }
+
+    private static boolean isListed(GrownTree tree, int at, int leader) {
+        return Objects.requireNonNull(tree.hierarchy(at).tree().directory(1)).isLedBy(id(leader));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.hierarchical.tree.wire;
+
+import org.jspecify.annotations.NullMarked;

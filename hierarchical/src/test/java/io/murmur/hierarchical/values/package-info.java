@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.values;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.voting.epoch;
-
-import org.jspecify.annotations.NullMarked;

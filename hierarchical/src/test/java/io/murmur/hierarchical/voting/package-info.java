@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.voting;
-
-import org.jspecify.annotations.NullMarked;

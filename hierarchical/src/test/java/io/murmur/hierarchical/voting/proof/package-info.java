@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.voting.proof;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.wire;
-
-import org.jspecify.annotations.NullMarked;
