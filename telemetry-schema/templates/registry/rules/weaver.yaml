@@ -351,7 +351,7 @@ params:
       severity: warning
       summary: "Agent AGENT cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within two weeks."
       description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
-      more: "See [enrolment](enrolment.md#when-it-fails)."
+      more: "See [enrolment](admission.md#when-it-fails)."
 
     # One week, like the warning in the agent's log. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds

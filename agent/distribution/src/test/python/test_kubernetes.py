@@ -354,7 +354,7 @@ class KubernetesTest(WorkspaceTest):
         )
 
     def test_the_manuals_values_for_join_tokens_give_a_valid_configuration(self) -> None:
-        page = (MODULE.parents[1] / "docs/operate/enrolment.md").read_text()
+        page = (MODULE.parents[1] / "docs/operate/admission.md").read_text()
         (example,) = re.findall(r"```yaml\n(config:.*?)```", page, re.DOTALL)
         values = write(Path("enrolment.yaml"), example)
         rendered = self.helm("template", CHART, "--values", values, "--set", "ledger.enabled=true")
