@@ -19,7 +19,7 @@ write_files:
         join: [SEEDS]
       security:
         keyFile: /etc/murmur/swarm.key
-        envelopeMin: 2   # use 1 to join a swarm that has agents of release 0.1
+        envelopeMin: 2   # 3 lets no member send in another's name
       store:
         dataDir: /var/lib/murmur
 

@@ -8,7 +8,7 @@ agent:
 
 security:
   keyFile: /etc/murmur/swarm.key   # the same on all machines of a swarm
-  envelopeMin: 2   # enables shared seals, for more writes a second; use 1 to join a swarm that has agents of release 0.1
+  envelopeMin: 2   # 3 lets no member send in another's name
 
 store:
   dataDir: /var/lib/murmur

@@ -11,7 +11,7 @@ secret: murmur
 # Settings of all agents, as in murmur.yaml. Write the key "on" of a handler in quotes, or Helm reads it as true.
 config:
   security:
-    envelopeMin: 2   # use 1 to share a swarm with agents of release 0.1
+    envelopeMin: 2   # 3 lets no member send in another's name
 
 # Whether agents serve metrics for Prometheus, at the port named "metrics" (9464).
 metrics: false

@@ -183,7 +183,7 @@ public record Config(
      * @param signatures how owners sign their entries
      * @param seals whether a signature covers one entry or a batch
      * @param sendersMax the maximum number of senders tracked for replay protection
-     * @param envelopeMin the oldest envelope version in use, 1 to 3
+     * @param envelopeMin the oldest envelope version in use, 2 or 3; 1 is read as 2
      * @param authority the public key that certifies the first voters, as a path or inline; empty to disable voting
      * @param passport the file with the agent's passport (its signed identity); empty for none
      * @param admission which agents may be members
@@ -209,7 +209,8 @@ public record Config(
             implements Section {
         public Security {
             Check.that(sendersMax >= 1, "sendersMax must be at least 1");
-            Check.that(envelopeMin >= 1 && envelopeMin <= 3, "envelopeMin must be 1, 2 or 3");
+            Check.that(envelopeMin >= 1 && envelopeMin <= 3, "envelopeMin must be 2 or 3");
+            envelopeMin = Math.max(2, envelopeMin);
             Check.that(
                     authority.isEmpty() || signatures == Signatures.ED25519,
                     "authority needs signatures: ed25519, or any member could ask and vote in another agent's name");
@@ -229,14 +230,14 @@ public record Config(
             return !(joinToken + joinTokenFile + delegation).isEmpty();
         }
 
-        /** Returns whether entries share signatures. By default they do if no agent of release 0.1 can be a member. */
+        /** Returns whether entries share signatures. */
         public boolean sharesSeals() {
-            return seals == Seals.AUTO ? envelopeMin >= 2 : seals == Seals.BATCH;
+            return seals != Seals.SINGLE;
         }
 
-        /** Creates a section that is compatible with every release. */
+        /** Creates a section without pair keys or an authority. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(keys, keyFile, signatures, Seals.AUTO, sendersMax, 1, "", "", Admission.KEY, "", "", "", "");
+            this(keys, keyFile, signatures, Seals.AUTO, sendersMax, 2, "", "", Admission.KEY, "", "", "", "");
         }
 
         /** Omits the keys and the join token, which must not appear in a log. */
@@ -262,11 +263,11 @@ public record Config(
 
     /** How many entries a signature covers. */
     public enum Seals {
-        /** {@link #BATCH} if {@code envelopeMin} is 2 or more, otherwise {@link #SINGLE}. */
+        /** The same as {@link #BATCH}. */
         AUTO,
-        /** One entry. Every release accepts this. */
+        /** One entry. */
         SINGLE,
-        /** All entries written since the agent last sent any. Release 0.1 rejects such entries. */
+        /** All entries written since the agent last sent any. */
         BATCH
     }
 

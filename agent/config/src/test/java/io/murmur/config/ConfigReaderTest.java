@@ -279,18 +279,14 @@ class ConfigReaderTest {
     }
 
     @Test
-    void sealsAreSharedByDefaultOnlyWhereTheFirstReleaseCannotJoin() throws ConfigException {
-        assertFalse(read(ConfigReader.template()).security().sharesSeals());
-        assertTrue(read("security: {envelopeMin: 2}").security().sharesSeals());
-        assertTrue(read(ConfigTemplate.with(Map.of("security.envelopeMin", "3")))
-                .security()
-                .sharesSeals());
+    void sealsAreSharedUnlessSetToSingle() throws ConfigException {
+        assertTrue(read(ConfigReader.template()).security().sharesSeals());
+        assertFalse(read("security: {seals: single}").security().sharesSeals());
     }
 
     @Test
-    void anExplicitChoiceOfSealsOverridesTheEnvelope() throws ConfigException {
-        assertFalse(read("security: {envelopeMin: 3, seals: single}").security().sharesSeals());
-        assertTrue(read("security: {envelopeMin: 1, seals: batch}").security().sharesSeals());
+    void envelopeOneIsReadAsTwo() throws ConfigException {
+        assertEquals(2, read("security: {envelopeMin: 1}").security().envelopeMin());
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class WarmUp implements Runnable {
         EventLoops.resolved(Sockets.AUTO);
         SecureRandom random = new SecureRandom();
         Keyring keyring = Keyring.of("", List.of(Keyring.generate(random)));
-        Envelope.Settings terms = new Envelope.Settings(1, MTU, 1);
+        Envelope.Settings terms = new Envelope.Settings(MTU, 1);
         byte[] sealed = new byte[MTU];
         int length =
                 new Envelope(keyring, terms, random, () -> 0).seal(2, new byte[MTU], Envelope.STAMP_BYTES, 1, sealed);

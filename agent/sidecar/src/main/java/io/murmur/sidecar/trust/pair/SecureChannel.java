@@ -63,18 +63,16 @@ public final class SecureChannel {
 
     /** Creates a channel without any pair key. The clock is monotonic, in nanoseconds. */
     public SecureChannel(Config config, Keys keys, LongSupplier clock, Socket socket, ChannelObserver observer) {
-        int versionMin = config.security().envelopeMin();
         int sendersMax = config.security().sendersMax();
         int mtu = config.transport().mtu().intBytes();
         SecureRandom random = new SecureRandom();
-        this.required = versionMin == Envelope.PAIRED;
+        this.required = config.security().envelopeMin() == Envelope.PAIRED;
         this.admission = keys.admission;
         this.clock = clock;
         this.observer = observer;
-        // older versions are still authenticated, so that only members are greeted
-        Envelope.Settings settings = new Envelope.Settings(required ? 1 : versionMin, mtu, sendersMax);
+        Envelope.Settings settings = new Envelope.Settings(mtu, sendersMax);
         this.envelope = new Envelope(keys.keyring, settings, random, System::currentTimeMillis);
-        this.peers = new Peers(config.caches().peers(), versionMin);
+        this.peers = new Peers(config.caches().peers());
         this.table = new PairTable(sendersMax);
         this.pairKeys = table::find;
         this.transmitter = new Transmitter(envelope, peers, mtu, socket, observer);
@@ -117,7 +115,7 @@ public final class SecureChannel {
         if (pair != null) {
             transmitter.sendPaired(to, pair.key(), bytes, offset, length);
         }
-        // an earlier release may have replaced a silent peer, and would ignore version 3
+        // a silent peer may have restarted, and no longer require a pair key
         if (!required && (pair == null || pair.countUnanswered(now))) {
             transmitter.sendUnpaired(to, bytes, offset, length);
         }
@@ -174,10 +172,7 @@ public final class SecureChannel {
             onUnpairedMember(from, source, sealedLength, clock.getAsLong());
             return OpenResult.OTHER_VERSION;
         } else {
-            table.suspend(from); // the peer no longer requires a pair key, and may not support one
-        }
-        if (peers.onReceived(from, version)) {
-            envelope.onVersionOneInUse();
+            table.suspend(from); // the peer no longer requires a pair key
         }
         peers.at(from).recordKey(envelope.keyId());
         return OpenResult.OPENED;

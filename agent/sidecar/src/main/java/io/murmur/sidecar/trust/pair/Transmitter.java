@@ -7,7 +7,7 @@ import io.murmur.sidecar.trust.security.Envelope;
 import io.murmur.sidecar.trust.security.PairKey;
 import java.net.InetSocketAddress;
 
-/** Encrypts datagrams and host messages, in the versions and under the swarm keys that each peer needs. */
+/** Encrypts datagrams and host messages, under the swarm keys that each peer needs. */
 final class Transmitter {
     private final Envelope envelope;
     private final Peers peers;
@@ -38,17 +38,10 @@ final class Transmitter {
         }
     }
 
-    /** Sends in version 1 or 2. */
     void sendUnpaired(Address to, byte[] bytes, int offset, int length) {
         Peers.Peer peer = peers.at(to);
-        Peers.Versions versions = peers.versions(to, peer, envelope.isVersionOneInUse());
         for (int key = 0; key < keysFor(peer); key++) {
-            if (versions != Peers.Versions.TWO) {
-                transmit(peer.socket(), envelope.seal(1, key, bytes, offset, length, sealed));
-            }
-            if (versions != Peers.Versions.ONE) {
-                transmit(peer.socket(), envelope.seal(2, key, bytes, offset, length, sealed));
-            }
+            transmit(peer.socket(), envelope.seal(2, key, bytes, offset, length, sealed));
         }
     }
 

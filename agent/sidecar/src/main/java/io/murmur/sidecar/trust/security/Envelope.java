@@ -9,20 +9,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts (seals) and decrypts (opens) datagrams: in versions 1 and 2 under the swarm's key, and in version 3 under a
+ * Encrypts (seals) and decrypts (opens) datagrams: in version 2 under the swarm's key, and in version 3 under a
  * pair key. Host messages have the layout of version 2.
  *
  * <pre>
  *  0  version    1 byte
  *  1  swarm tag  2 bytes   rejects another swarm's datagram without decrypting it
  *  3  key id     2 bytes
- *  5  the rest of the header, and the ciphertext: see {@link VersionOne}, {@link VersionTwo} and
- *     {@link VersionThree}
+ *  5  the rest of the header, and the ciphertext: see {@link VersionTwo} and {@link VersionThree}
  * </pre>
  *
- * <p>From version 2 the plaintext starts with a stamp. It holds the sender's wall-clock time, and how long ago the
- * sender, or any agent it heard from, last saw version 1. All agents thus soon learn whether their swarm still needs
- * version 1. Confined to one event loop.
+ * <p>The plaintext starts with a stamp, which holds the sender's wall-clock time. Confined to one event loop.
  */
 public final class Envelope {
     /** The maximum number of bytes that the envelope adds to a datagram. */
@@ -30,9 +27,6 @@ public final class Envelope {
 
     /** The headroom before a datagram, which {@link #seal} overwrites. */
     public static final int STAMP_BYTES = VersionTwo.STAMP_BYTES;
-
-    /** The {@link #sentMillis} of a datagram without a timestamp. */
-    public static final long NO_TIMESTAMP = -1;
 
     /** The version that proves its sender. */
     public static final int PAIRED = 3;
@@ -43,15 +37,11 @@ public final class Envelope {
     private static final int KEY_AT = 3;
     private static final int MILLIS_BITS = 48;
     private static final long MILLIS_MAX = (1L << MILLIS_BITS) - 1;
-    /** After this long without version 1 traffic, the swarm is assumed not to need it. */
-    private static final long VERSION_ONE_TTL_SECONDS = 3_600;
+    /** Release 0.3 takes any other value of these bits for a sign that the swarm needs version 1. */
+    private static final long RESERVED = 0xFFFFL << MILLIS_BITS;
 
-    private static final long NEVER_SECONDS = 0xFFFF;
-
-    private final int versionMin;
     private List<Keyring.Key> keys;
     private final int swarmTag;
-    private final VersionOne one;
     private final VersionTwo two;
     private final VersionThree three;
     private final VersionTwo hostMessages;
@@ -63,16 +53,14 @@ public final class Envelope {
     private long session;
     private int length;
     private long sentMillis;
-    private long versionOneSeenMillis = Long.MIN_VALUE;
 
     /**
      * The limits of an envelope.
      *
-     * @param versionMin the oldest version to accept, 1 or 2
      * @param sealedBytesMax the longest datagram to accept, including its envelope
      * @param sendersMax the maximum number of senders with a replay window; the least recently heard is evicted first
      */
-    public record Settings(int versionMin, int sealedBytesMax, int sendersMax) {}
+    public record Settings(int sealedBytesMax, int sendersMax) {}
 
     /**
      * Starts a new session.
@@ -80,10 +68,8 @@ public final class Envelope {
      * @param wallMillis the wall clock, in milliseconds since the Unix epoch
      */
     public Envelope(Keyring keyring, Settings settings, SecureRandom random, LongSupplier wallMillis) {
-        this.versionMin = settings.versionMin;
         this.keys = keyring.keys();
         this.swarmTag = keyring.swarmTag();
-        this.one = new VersionOne(keyring.swarm().getBytes(StandardCharsets.UTF_8), settings.sendersMax, random);
         this.two = new VersionTwo(VersionTwo.Use.DATAGRAMS, keyring, settings.sendersMax, random);
         this.three = new VersionThree(keyring);
         this.hostMessages = new VersionTwo(VersionTwo.Use.HOST_MESSAGES, keyring, settings.sendersMax, random);
@@ -112,9 +98,6 @@ public final class Envelope {
     public int seal(int version, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
         Keyring.Key key = writeHeader(version, keyIndex, into);
         try {
-            if (version == 1) {
-                return one.seal(key, bytes, offset, length, into);
-            }
             VersionTwo cipher = version == HOST_MESSAGE ? hostMessages : two;
             return cipher.seal(key, bytes, writeStamp(bytes, offset), length + STAMP_BYTES, into);
         } catch (GeneralSecurityException e) {
@@ -142,7 +125,7 @@ public final class Envelope {
 
     /** Writes the stamp before a datagram, and returns its offset. */
     private int writeStamp(byte[] bytes, int offset) {
-        Gcm.LONGS.set(bytes, offset - STAMP_BYTES, stamp(wallMillis.getAsLong()));
+        Gcm.LONGS.set(bytes, offset - STAMP_BYTES, RESERVED | (wallMillis.getAsLong() & MILLIS_MAX));
         return offset - STAMP_BYTES;
     }
 
@@ -161,16 +144,15 @@ public final class Envelope {
      * @param pairs finds the pair key of an incoming session
      */
     public OpenResult open(byte[] bytes, int offset, int sealedLength, LongFunction<@Nullable PairKey> pairs) {
-        int wireVersion = sealedLength < VersionOne.OVERHEAD_BYTES ? 0 : bytes[offset];
-        int overhead = wireVersion == 1 ? VersionOne.OVERHEAD_BYTES : VersionTwo.OVERHEAD_BYTES;
+        int wireVersion = sealedLength < OVERHEAD_BYTES ? 0 : bytes[offset];
         boolean known = (wireVersion >= 1 && wireVersion <= PAIRED) || wireVersion == HOST_MESSAGE;
-        if (!known || sealedLength < overhead || sealedLength > sealedBytesMax) {
+        if (!known || sealedLength > sealedBytesMax) {
             return OpenResult.MALFORMED;
         }
         if (((short) Gcm.SHORTS.get(bytes, offset + SWARM_AT) & 0xFFFF) != swarmTag) {
             return OpenResult.OTHER_SWARM;
         }
-        if (wireVersion < versionMin) {
+        if (wireVersion == 1) {
             return OpenResult.OTHER_VERSION;
         }
         int index = indexOf((short) Gcm.SHORTS.get(bytes, offset + KEY_AT) & 0xFFFF);
@@ -181,8 +163,8 @@ public final class Envelope {
         OpenResult result = decrypt(wireVersion, bytes, offset, sealedLength, pairs);
         if (result == OpenResult.OPENED) {
             version = wireVersion;
-            length = sealedLength - overhead;
-            readStamp(wallMillis.getAsLong());
+            length = sealedLength - OVERHEAD_BYTES;
+            sentMillis = (long) Gcm.LONGS.get(plain, 0) & MILLIS_MAX;
         }
         return result;
     }
@@ -192,7 +174,6 @@ public final class Envelope {
         Keyring.Key key = keys.get(keyIndex);
         try {
             return switch (wireVersion) {
-                case 1 -> one.open(key, bytes, offset, sealedLength, plain, STAMP_BYTES);
                 case 2 -> two.open(key, bytes, offset, sealedLength, plain);
                 case HOST_MESSAGE -> hostMessages.open(key, bytes, offset, sealedLength, plain);
                 default -> {
@@ -247,47 +228,9 @@ public final class Envelope {
         return version;
     }
 
-    /**
-     * Returns when the last opened datagram was sent, by its sender's wall clock, or {@link #NO_TIMESTAMP} for version 1.
-     */
+    /** Returns when the last opened datagram was sent, by its sender's wall clock. */
     public long sentMillis() {
         return sentMillis;
-    }
-
-    /** Returns whether any agent in the swarm has used version 1 within the last hour. */
-    public boolean isVersionOneInUse() {
-        return versionOneAgeSeconds(wallMillis.getAsLong()) != NEVER_SECONDS;
-    }
-
-    /** Records that a peer needs version 1. */
-    public void onVersionOneInUse() {
-        versionOneSeenMillis = wallMillis.getAsLong();
-    }
-
-    private void readStamp(long nowMillis) {
-        if (version == 1) {
-            sentMillis = NO_TIMESTAMP;
-            return;
-        }
-        long stamp = (long) Gcm.LONGS.get(plain, 0);
-        sentMillis = stamp & MILLIS_MAX;
-        long seconds = stamp >>> MILLIS_BITS;
-        if (seconds < VERSION_ONE_TTL_SECONDS) {
-            versionOneSeenMillis = Math.max(versionOneSeenMillis, nowMillis - 1_000 * seconds);
-        }
-    }
-
-    private long stamp(long nowMillis) {
-        return versionOneAgeSeconds(nowMillis) << MILLIS_BITS | (nowMillis & MILLIS_MAX);
-    }
-
-    private long versionOneAgeSeconds(long nowMillis) {
-        if (versionOneSeenMillis == Long.MIN_VALUE) {
-            return NEVER_SECONDS;
-        }
-        // rounded up, so that the value ages even while agents relay it
-        long seconds = Math.ceilDiv(Math.max(0, nowMillis - versionOneSeenMillis), 1_000L);
-        return seconds < VERSION_ONE_TTL_SECONDS ? seconds : NEVER_SECONDS;
     }
 
     private int indexOf(int id) {

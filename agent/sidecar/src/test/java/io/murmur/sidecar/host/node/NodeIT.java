@@ -215,7 +215,7 @@ class NodeIT {
         byte[] plaintext = new byte[Envelope.STAMP_BYTES + 1 + length];
         random.nextBytes(plaintext);
         plaintext[Envelope.STAMP_BYTES] = 1;
-        return new Envelope(keyring, new Envelope.Settings(1, 1_200, 1), new SecureRandom(), () -> 0)
+        return new Envelope(keyring, new Envelope.Settings(1_200, 1), new SecureRandom(), () -> 0)
                 .seal(1 + random.nextInt(2), plaintext, Envelope.STAMP_BYTES, length, into);
     }
 

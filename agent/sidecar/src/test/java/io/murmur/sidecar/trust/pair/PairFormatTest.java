@@ -37,7 +37,7 @@ class PairFormatTest {
 
     private final Envelope envelope = new Envelope(
             Keyring.of("fixture", List.of(Base64.getEncoder().encodeToString(KEY))),
-            new Envelope.Settings(1, 1_200, 16),
+            new Envelope.Settings(1_200, 16),
             new SecureRandom(),
             () -> SENT_MILLIS);
 

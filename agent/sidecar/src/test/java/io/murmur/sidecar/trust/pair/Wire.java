@@ -38,7 +38,7 @@ final class Wire {
 
     private final Map<Address, End> ends = new HashMap<>();
     /** A holder of the swarm's key that has no channel. */
-    private final Envelope insider = new Envelope(KEYRING, new Envelope.Settings(1, MTU, 16), RANDOM, () -> 1);
+    private final Envelope insider = new Envelope(KEYRING, new Envelope.Settings(MTU, 16), RANDOM, () -> 1);
 
     private long nanos;
     private int numbered;
@@ -122,7 +122,7 @@ final class Wire {
 
     /** Decrypts a host message. */
     Bytes open(Packet packet) {
-        Envelope reader = new Envelope(KEYRING, new Envelope.Settings(1, MTU, 1), RANDOM, () -> 1);
+        Envelope reader = new Envelope(KEYRING, new Envelope.Settings(MTU, 1), RANDOM, () -> 1);
         if (reader.open(packet.bytes.toArray(), 0, packet.bytes.length()) != OpenResult.OPENED) {
             throw new AssertionError("not under the swarm's key");
         }

@@ -34,11 +34,10 @@ class EnvelopeProperties {
 
     @Property
     void openReturnsTheSealedDatagram(
-            @ForAll @Size(max = MTU - Envelope.OVERHEAD_BYTES) byte[] datagram,
-            @ForAll @IntRange(min = 1, max = 2) int v) {
-        byte[] sealed = seal(v, envelope("swarm", KEY), datagram);
+            @ForAll @Size(max = MTU - Envelope.OVERHEAD_BYTES) byte[] datagram) {
+        byte[] sealed = seal(envelope("swarm", KEY), datagram);
         assertEquals(OpenResult.OPENED, open(receiver, sealed));
-        assertEquals(v, receiver.version());
+        assertEquals(2, receiver.version());
         assertEquals(datagram.length, receiver.length());
         int end = Envelope.STAMP_BYTES + datagram.length;
         assertArrayEquals(datagram, Arrays.copyOfRange(receiver.plain(), Envelope.STAMP_BYTES, end));
@@ -49,9 +48,8 @@ class EnvelopeProperties {
     void rejectsAnyFlippedBit(
             @ForAll @Size(min = 1, max = 200) byte[] datagram,
             @ForAll int position,
-            @ForAll @IntRange(max = 7) int bit,
-            @ForAll @IntRange(min = 1, max = 2) int version) {
-        byte[] sealed = seal(version, envelope("swarm", KEY), datagram);
+            @ForAll @IntRange(max = 7) int bit) {
+        byte[] sealed = seal(envelope("swarm", KEY), datagram);
         // aim a third of the flips at the header
         int changed = Math.floorMod(position, 3) == 0
                 ? Math.floorMod(position / 3, 25)
@@ -63,7 +61,7 @@ class EnvelopeProperties {
     @Property
     void rejectsTruncatedAndExtendedDatagrams(
             @ForAll @Size(max = 200) byte[] datagram, @ForAll @IntRange(max = 300) int length) {
-        byte[] sealed = seal(2, envelope("swarm", KEY), datagram);
+        byte[] sealed = seal(envelope("swarm", KEY), datagram);
         if (length != sealed.length) {
             assertNotEquals(OpenResult.OPENED, open(receiver, Arrays.copyOf(sealed, length)));
         }
@@ -71,7 +69,7 @@ class EnvelopeProperties {
 
     @Property
     void rejectsRandomBytesWithoutThrowing(
-            @ForAll @Size(max = 1_500) byte[] noise, @ForAll @IntRange(min = 1, max = 2) int version) {
+            @ForAll @Size(max = 1_500) byte[] noise, @ForAll @IntRange(min = 1, max = 3) int version) {
         if (noise.length > 0) {
             noise[0] = (byte) version;
         }
@@ -80,27 +78,23 @@ class EnvelopeProperties {
 
     @Example
     void rejectsAReplay() {
-        for (int version = 1; version <= 2; version++) {
-            byte[] sealed = seal(version, envelope("swarm", KEY), new byte[100]);
+            byte[] sealed = seal(envelope("swarm", KEY), new byte[100]);
             assertEquals(OpenResult.OPENED, open(receiver, sealed));
             assertEquals(OpenResult.REPLAYED, open(receiver, sealed));
-        }
     }
 
     @Example
     void distinguishesAnotherSwarmFromAnotherKey() {
-        assertEquals(OpenResult.OTHER_SWARM, open(receiver, seal(2, envelope("other", KEY), new byte[100])));
-        assertEquals(OpenResult.OTHER_KEY, open(receiver, seal(2, envelope("swarm", OTHER), new byte[100])));
+        assertEquals(OpenResult.OTHER_SWARM, open(receiver, seal(envelope("other", KEY), new byte[100])));
+        assertEquals(OpenResult.OTHER_KEY, open(receiver, seal(envelope("swarm", OTHER), new byte[100])));
     }
 
     @Example
     void authenticatesTheSwarmsFullName() {
-        for (int version = 1; version <= 2; version++) {
-            byte[] sealed = seal(version, envelope("other", KEY), new byte[100]);
-            byte[] mine = seal(version, envelope("swarm", KEY), new byte[100]);
+            byte[] sealed = seal(envelope("other", KEY), new byte[100]);
+            byte[] mine = seal(envelope("swarm", KEY), new byte[100]);
             System.arraycopy(mine, 1, sealed, 1, 2);
             assertEquals(OpenResult.FORGED, open(receiver, sealed));
-        }
     }
 
     @Example
@@ -108,28 +102,24 @@ class EnvelopeProperties {
         Envelope old = envelope("swarm", KEY);
         Envelope both = envelope("swarm", OTHER, KEY);
         Envelope next = envelope("swarm", OTHER);
-        for (int version = 1; version <= 2; version++) {
-            assertEquals(OpenResult.OPENED, open(both, seal(version, old, new byte[10])));
-            byte[] fromBoth = seal(version, both, new byte[10]);
+            assertEquals(OpenResult.OPENED, open(both, seal(old, new byte[10])));
+            byte[] fromBoth = seal(both, new byte[10]);
             assertEquals(OpenResult.OPENED, open(next, fromBoth));
             assertEquals(OpenResult.OTHER_KEY, open(old, fromBoth));
-        }
     }
 
     @Example
     void replayWindowsAreBoundedAndTheOldestIsEvicted() {
-        for (int version = 1; version <= 2; version++) {
-            Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Settings(1, MTU, 2), RANDOM, () -> 0);
-            byte[] first = seal(version, envelope("swarm", KEY), new byte[1]);
+            Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Settings(MTU, 2), RANDOM, () -> 0);
+            byte[] first = seal(envelope("swarm", KEY), new byte[1]);
             byte[] last = first;
             assertEquals(OpenResult.OPENED, open(bounded, first));
             for (int i = 0; i < 2; i++) {
-                last = seal(version, envelope("swarm", KEY), new byte[1]);
+                last = seal(envelope("swarm", KEY), new byte[1]);
                 assertEquals(OpenResult.OPENED, open(bounded, last));
             }
             assertEquals(OpenResult.REPLAYED, open(bounded, last));
             assertEquals(OpenResult.OPENED, open(bounded, first));
-        }
     }
 
     @Example
@@ -153,36 +143,8 @@ class EnvelopeProperties {
     void versionTwoCarriesTheSendersWallClock() {
         nowMillis = 1_797_562_800_123L;
         Envelope sender = envelope("swarm", KEY);
-        assertEquals(OpenResult.OPENED, open(receiver, seal(2, sender, new byte[9])));
+        assertEquals(OpenResult.OPENED, open(receiver, seal(sender, new byte[9])));
         assertEquals(nowMillis, receiver.sentMillis());
-        assertEquals(OpenResult.OPENED, open(receiver, seal(1, sender, new byte[9])));
-        assertEquals(Envelope.NO_TIMESTAMP, receiver.sentMillis());
-    }
-
-    @Example
-    void useOfVersionOneIsRelayedAndExpiresAfterAnHour() {
-        Envelope other = envelope("swarm", KEY);
-        Envelope third = envelope("swarm", KEY);
-        assertEquals(OpenResult.OPENED, open(other, seal(2, receiver, new byte[9])));
-        assertFalse(other.isVersionOneInUse());
-        receiver.onVersionOneInUse();
-        assertEquals(OpenResult.OPENED, open(other, seal(2, receiver, new byte[9])));
-        assertEquals(OpenResult.OPENED, open(third, seal(2, other, new byte[9])));
-        assertTrue(third.isVersionOneInUse());
-        for (int minute = 0; minute < 61; minute++) {
-            // they keep relaying the stamp to each other
-            nowMillis += 60_000;
-            assertEquals(OpenResult.OPENED, open(third, seal(2, other, new byte[9])));
-            assertEquals(OpenResult.OPENED, open(other, seal(2, third, new byte[9])));
-        }
-        assertFalse(other.isVersionOneInUse() || third.isVersionOneInUse());
-    }
-
-    @Example
-    void rejectsVersionOneWhenDisabled() {
-        Envelope strict = new Envelope(ring("swarm", KEY), new Envelope.Settings(2, MTU, 2), RANDOM, () -> 0);
-        assertEquals(OpenResult.OTHER_VERSION, open(strict, seal(1, envelope("swarm", KEY), new byte[9])));
-        assertEquals(OpenResult.OPENED, open(strict, seal(2, envelope("swarm", KEY), new byte[9])));
     }
 
     @Property
@@ -203,7 +165,7 @@ class EnvelopeProperties {
     }
 
     private Envelope envelope(String swarm, String... keys) {
-        return new Envelope(ring(swarm, keys), new Envelope.Settings(1, MTU, 64), RANDOM, () -> nowMillis);
+        return new Envelope(ring(swarm, keys), new Envelope.Settings(MTU, 64), RANDOM, () -> nowMillis);
     }
 
     private static Keyring ring(String swarm, String... keys) {
@@ -214,11 +176,11 @@ class EnvelopeProperties {
         return envelope.open(sealed, 0, sealed.length);
     }
 
-    private static byte[] seal(int version, Envelope envelope, byte[] datagram) {
+    private static byte[] seal(Envelope envelope, byte[] datagram) {
         byte[] lent = new byte[Envelope.STAMP_BYTES + datagram.length];
         System.arraycopy(datagram, 0, lent, Envelope.STAMP_BYTES, datagram.length);
         byte[] sealed = new byte[MTU];
-        int length = envelope.seal(version, lent, Envelope.STAMP_BYTES, datagram.length, sealed);
+        int length = envelope.seal(2, lent, Envelope.STAMP_BYTES, datagram.length, sealed);
         return Arrays.copyOf(sealed, length);
     }
 }

@@ -7,31 +7,50 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every release decrypts the datagrams of earlier releases. */
+/** Datagrams that released agents encrypted. */
 class ReleasedEnvelopesTest {
     private static final byte[] KEY =
             HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
 
-    @ParameterizedTest(name = "version {0}")
-    @CsvSource({
-        "1, -1, 01ecd314c1b120454e523cd3fa000000008cb3e23aba247b925e3934f2babe6a68ad176704256101fad427060fe70a2d1c48ea"
-                + "1c772026fdf29f2f",
-        "2, 1797552000000, 02ecd314c1ca09d21676c534826536968a32e3b808000000009ea3fef5b73147516735121b5b5e3baa616b1c61"
-                + "7fea06e23a42071f0e57bc706a898c1a56c0e3f42fa94f2982af67d43435"
-    })
-    void opensADatagramOfAReleasedAgent(int version, long sentMillis, String sealed) {
-        Keyring keyring = Keyring.of("fixture", List.of(Base64.getEncoder().encodeToString(KEY)));
-        Envelope receiver = new Envelope(
-                keyring, new Envelope.Settings(1, 1_200, 16), new SecureRandom(), () -> 1_797_552_000_000L);
-        byte[] bytes = HexFormat.of().parseHex(sealed);
-        assertEquals(OpenResult.OPENED, receiver.open(bytes, 0, bytes.length));
-        assertEquals(version, receiver.version());
-        assertEquals(sentMillis, receiver.sentMillis());
+    private final Envelope receiver = new Envelope(
+            Keyring.of("fixture", List.of(Base64.getEncoder().encodeToString(KEY))),
+            new Envelope.Settings(1_200, 16),
+            new SecureRandom(),
+            () -> 1_797_552_000_000L);
+
+    @Test
+    void versionTwoOpens() {
+        assertEquals(
+                OpenResult.OPENED,
+                open("02ecd314c1ca09d21676c534826536968a32e3b808000000009ea3fef5b73147516735121b5b5e3baa616b1c61"
+                        + "7fea06e23a42071f0e57bc706a898c1a56c0e3f42fa94f2982af67d43435"));
+        assertEquals(1_797_552_000_000L, receiver.sentMillis());
         String opened =
                 new String(receiver.plain(), Envelope.STAMP_BYTES, receiver.length(), StandardCharsets.US_ASCII);
         assertEquals("a datagram of this release", opened);
+    }
+
+    @Test
+    void versionOneIsRejectedForItsVersion() {
+        assertEquals(
+                OpenResult.OTHER_VERSION,
+                open("01ecd314c1b120454e523cd3fa000000008cb3e23aba247b925e3934f2babe6a68ad176704256101fad427060fe70a2d1c48ea"
+                        + "1c772026fdf29f2f"));
+    }
+
+    @Test
+    void theStampNeverAsksForVersionOne() {
+        byte[] sealed = new byte[1_200];
+        int length = receiver.seal(2, new byte[Envelope.STAMP_BYTES + 1], Envelope.STAMP_BYTES, 1, sealed);
+        assertEquals(OpenResult.OPENED, receiver.open(sealed, 0, length));
+        assertEquals("ffff", HexFormat.of().formatHex(receiver.plain(), 0, 2));
+    }
+
+    private OpenResult open(String hex) {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        return receiver.open(bytes, 0, bytes.length);
     }
 }
